@@ -88,7 +88,7 @@ internal sealed class ActiveAgent : IDisposable
         _loop = Loop(parts, pods, sources);
 
         // Register these metrics on every node. On a worker they have no values.
-        OperatorLivenessMonitor.Age.Observe(core.Meter, () => role.Operators?.Silence.TotalSeconds);
+        OperatorWatch.Age.Observe(core.Meter, () => role.Operators?.Silence.TotalSeconds);
         ArchivePruner.Bytes.Observe(core.Meter, () => role.Archives?.TotalBytes);
         VirtualIPController.Held.Observe(core.Meter, () => role.VirtualIP?.Status is { } status ? Convert.ToDouble(status.Held) : null);
 
@@ -100,7 +100,7 @@ internal sealed class ActiveAgent : IDisposable
             reachability,
             machine,
             new MachineServiceHealthMonitor(paths, core.Options.Failures, time),
-            new HostRepairServiceMonitor(paths, () => view.Report?.Node.Status?.Phase == AgentPhases.Ready, core.Options.Failures, time),
+            new HostRepairWatch(paths, () => view.Report?.Node.Status?.Phase == AgentPhases.Ready, core.Options.Failures, time),
             ComposePodNetwork(),
             .. role.Duties,
         ];
@@ -186,7 +186,7 @@ internal sealed class ActiveAgent : IDisposable
                 (endpoint, timeout, triedKey, token) => KmsPluginProbe.ProbeAsync(endpoint, timeout, triedKey, time, token),
                 time
             ),
-            KubeletRollbackGuard = new KubeletRollbackGuard(paths, () => AgentOperatingSystem.Current.Uptime),
+            KubeletRollbackGuard = new KubeletRollbackGuard(paths, () => AgentHost.Current.Uptime),
             KubeletBinaries = new KubeletBinaryStore(
                 paths,
                 cri,
@@ -256,8 +256,7 @@ internal sealed class ActiveAgent : IDisposable
                 IsRoutine = PodNetworkController.IsRoutine,
             },
             new PodNetworkSetup(paths, _core.Cri, time),
-            () =>
-                _core.Memory.State.LastGood is { } good && _core.Staged.ReadSource(good) is { } last ? AgentAppliedSettings.Of(last) : null,
+            () => _core.Memory.State.LastGood is { } good && _core.Staged.ReadSource(good) is { } last ? NodeSettings.Of(last) : null,
             time
         );
     }

@@ -11,9 +11,9 @@ namespace Cpctl.Agent;
 /// <summary>The parts in which the agent of a control-plane node differs from that of a worker.</summary>
 internal sealed record AgentRoleComponents(ControlPlaneDependencies? ControlPlane)
 {
-    public DisruptionGateClient? Gate { get; init; }
+    public GateClient? Gate { get; init; }
 
-    public OperatorLivenessMonitor? Operators { get; init; }
+    public OperatorWatch? Operators { get; init; }
 
     public ArchivePruner? Archives { get; init; }
 

@@ -37,14 +37,8 @@ internal static class ControlPlaneAgent
         var etcd = core.Own(new NodeEtcdMember(paths, node, core.Cri, new EtcdMetrics(core.Meter), time));
         var slots = new ApiServerPortSwitch(paths, time);
         var failover = core.Own(new EtcdFailover(paths, time, logger));
-        var operators = new OperatorLivenessMonitor(
-            core.Client,
-            () => api.ControlPlane,
-            core.Own(new OperatorProbe()).ProbeAsync,
-            time,
-            logger
-        );
-        var address = new NodeAddressChangeMonitor(paths, node, () => core.Memory.State.EtcdEndpoints, core.Journal, time, logger);
+        var operators = new OperatorWatch(core.Client, () => api.ControlPlane, core.Own(new OperatorProbe()).ProbeAsync, time, logger);
+        var address = new AddressWatch(paths, node, () => core.Memory.State.EtcdEndpoints, core.Journal, time, logger);
         var archives = new ArchivePruner(
             paths,
             () => core.View.Report,
@@ -61,10 +55,7 @@ internal static class ControlPlaneAgent
         var demotion = new NodeDemoter(paths, node, api, parts, core.Cri, () => core.View.Observation, time);
         var role = new AgentRoleComponents(parts)
         {
-            Gate = new DisruptionGateClient(
-                new EtcdDisruptionGateStore(core.Own(new EtcdClientPool(EtcdCredentialFiles.Agent(paths)))),
-                time
-            ),
+            Gate = new GateClient(new EtcdGateStore(core.Own(new EtcdClientPool(EtcdCredentialFiles.Agent(paths)))), time),
             Operators = operators,
             Archives = archives,
             VirtualIP = virtualIP,
@@ -83,17 +74,10 @@ internal static class ControlPlaneAgent
         return new(core, role);
     }
 
-    private static ControlPlaneAgentClusterClient Api(SharedAgentServices core)
+    private static AgentClusterClient Api(SharedAgentServices core)
     {
         var (paths, time) = (core.Options.Paths, core.Options.Time);
-        var api = new ControlPlaneAgentClusterClient(
-            core.Client,
-            core.Node,
-            new LocalClusterKeySetCache(paths).Current,
-            core.Wakeup,
-            time,
-            core.ApiLogger
-        );
+        var api = new AgentClusterClient(core.Client, core.Node, new LocalSignerSetCache(paths).Current, core.Wakeup, time, core.ApiLogger);
 
         // Save each spec edit to disk at once, not at the next poll, so that a ControlPlane restored from disk lacks no edit.
         api.OnEdit(new ControlPlaneDiskCopy(paths, time).Keep);
@@ -126,7 +110,7 @@ internal static class ControlPlaneAgent
         new(
             new IPEndPoint(IPAddress.Parse(core.Node.Ip), ComponentPorts.NodeMetrics),
             () => core.Api.ControlPlane?.Spec.Metrics.Enabled == true,
-            new MetricsRequestHandler(core.Options.Paths, new AccessReviewClient(core.Client), core.Exporter.Write, core.Options.Time)
+            new ScrapeHandler(core.Options.Paths, new AccessReviewClient(core.Client), core.Exporter.Write, core.Options.Time)
             {
                 Bundles = new(() => core.Api.ControlPlane),
             },

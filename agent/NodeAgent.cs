@@ -205,7 +205,7 @@ public static class NodeAgent
         }
     }
 
-    private static NodeIdentity? TryLoadIdentity(NodePaths paths) => NodeFileRepairer.TryLoad(() => NodeIdentity.TryLoad(paths));
+    private static NodeIdentity? TryLoadIdentity(NodePaths paths) => FileRepair.TryLoad(() => NodeIdentity.TryLoad(paths));
 
     private static NodeFileRepair RepairOf(AgentOptions options, ILogger logger) =>
         new(options.Paths, options.Time, text => AgentLog.Repaired(logger, text));

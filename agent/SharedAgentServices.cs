@@ -41,7 +41,7 @@ internal sealed class SharedAgentServices : IDisposable
         AgentOptions options,
         NodeIdentity node,
         LocalApiProxy endpoint,
-        Func<SharedAgentServices, IAgentClusterClient> api,
+        Func<SharedAgentServices, IAgentApi> api,
         Func<bool> holdsAddress
     )
     {
@@ -53,7 +53,7 @@ internal sealed class SharedAgentServices : IDisposable
         ApiLogger = options.Loggers.CreateLogger("Cpctl.Agent.Api");
         Wakeup = new WakeupSignal(time);
         Memory = new AgentStateStore(paths);
-        View = new AgentStatusCache(time, () => Reporter!.Current);
+        View = new AgentStatusView(time, () => Reporter!.Current);
         Staged = new StagedRevisionStore(paths, node);
         Journal = Own(new PhaseJournal(paths.AgentJournal, time, JournalLimit));
         if (Journal.Torn > 0)
@@ -87,7 +87,7 @@ internal sealed class SharedAgentServices : IDisposable
 
     public AgentStateStore Memory { get; }
 
-    public AgentStatusCache View { get; }
+    public AgentStatusView View { get; }
 
     public StagedRevisionStore Staged { get; }
 
@@ -97,7 +97,7 @@ internal sealed class SharedAgentServices : IDisposable
 
     public KubernetesClient Client { get; }
 
-    public IAgentClusterClient Api { get; }
+    public IAgentApi Api { get; }
 
     public Meter Meter { get; }
 

@@ -19,7 +19,7 @@ if (args is ["machine", ..])
 
 // Disable .NET's default trust store, which is slow to load. Do so only on Linux; the CLI also runs on macOS and Windows.
 if (OperatingSystem.IsLinux())
-    DefaultTrustStoreDisabler.Disable();
+    DefaultTrustStore.Disable();
 
 // Set the default proxy, so that HTTP clients created by libraries use the same proxy rules as cpctl's clients.
 HttpClient.DefaultProxy = ProxySelector.OfProcess;

@@ -55,7 +55,7 @@ internal static class TargetClusterNoticeHook
         try
         {
             // On a kubeadm node, read admin.conf only for the side effect: AccessOf prints the target cluster.
-            _ = ClusterConnection.AccessOf(services, new KubeconfigSelection(services.Paths.AdminKubeconfig));
+            _ = ClusterConnection.AccessOf(services, new ClusterTarget(services.Paths.AdminKubeconfig));
         }
         catch (CpctlException)
         {

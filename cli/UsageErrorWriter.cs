@@ -8,7 +8,7 @@ namespace Cpctl.Cli;
 /// <summary>Prints all parse errors of a command line, and the command that shows its help.</summary>
 internal static class UsageErrorWriter
 {
-    public static int Write(ParseResult parsed, SanitizingTerminalWriter error)
+    public static int Write(ParseResult parsed, TerminalWriter error)
     {
         foreach (var message in parsed.Errors.Select(problem => UrlPasswordRedactor.Hide(problem.Message)).Distinct())
             error.WriteLine($"error: {message}");

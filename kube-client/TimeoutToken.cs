@@ -8,7 +8,7 @@ public sealed class TimeoutToken : IDisposable
 
     /// <summary>Measures the timeout with Network.Current.Time, the clock that network connections use.</summary>
     public TimeoutToken(TimeSpan limit, CancellationToken cancellationToken)
-        : this(limit, NetworkConnector.Current.Time, cancellationToken) { }
+        : this(limit, Network.Current.Time, cancellationToken) { }
 
     public TimeoutToken(TimeSpan limit, TimeProvider time, CancellationToken cancellationToken)
     {

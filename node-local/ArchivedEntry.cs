@@ -27,7 +27,7 @@ public sealed record ArchivedEntry(string Path, string Kind, DateTimeOffset Time
             && !name.EndsWith(NodeFileArchiver.MovingSuffix, StringComparison.Ordinal)
             && !name.EndsWith(NodeArchiveStore.RemovingSuffix, StringComparison.Ordinal)
             && new FileInfo(path).LinkTarget is null
-            && CompactTimeFormatter.TryParseSeconds(name[..dash], out var time)
+            && CompactTime.TryParseSeconds(name[..dash], out var time)
             ? new ArchivedEntry(path, KindOf(name[(dash + 1)..]), time, FileTreeRemoval.SizeOf(path))
             : null;
     }

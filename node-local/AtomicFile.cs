@@ -189,7 +189,7 @@ public static class AtomicFile
 
     private static void RemoveLitter(string directory, string name)
     {
-        var before = NetworkConnector.Current.Time.GetUtcNow().UtcDateTime - LitterAge;
+        var before = Network.Current.Time.GetUtcNow().UtcDateTime - LitterAge;
         foreach (var leftOver in Directory.EnumerateFiles(directory, $".{name}.*.tmp", LitterSearch))
         {
             if (File.GetLastWriteTimeUtc(leftOver) < before)

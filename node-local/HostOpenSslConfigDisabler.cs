@@ -8,7 +8,7 @@ public static class HostOpenSslConfigDisabler
 {
     /// <summary>
     /// Makes OpenSSL ignore the host's openssl.cnf, for a process that runs on the host with the libraries of cpctl's image. Child
-    /// processes are not affected. Like <see cref="DefaultTrustStoreDisabler.Disable"/>, it must be called at the very start of the
+    /// processes are not affected. Like <see cref="DefaultTrustStore.Disable"/>, it must be called at the very start of the
     /// process.
     /// </summary>
     public static void Ignore() => LibC.SetVariableForLibraries("OPENSSL_CONF", "/dev/null");

@@ -27,7 +27,7 @@ public abstract class HostPlatform
     public virtual IReadOnlyList<IPAddress> Addresses() => InterfaceAddresses.Read();
 
     /// <summary>The stable address of a family on the interface that has <paramref name="first"/>; null if there is none.</summary>
-    public virtual IPAddress? AddressBeside(IPAddress first, AddressFamily family) => DualStackAddressFinder.Beside(first, family);
+    public virtual IPAddress? AddressBeside(IPAddress first, AddressFamily family) => DualStackAddress.Beside(first, family);
 
     /// <summary>
     /// Returns the source address of the route to a destination; null without a route. It finds the address by connecting a UDP socket,

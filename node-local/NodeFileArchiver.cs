@@ -46,7 +46,7 @@ public sealed class NodeFileArchiver(string directory, TimeProvider time)
 
         // If the second archive is inside the source, move only the source's other entries, so that no archive is nested in another. Also
         // move only the entries if the source is a symlink: the link must stay, so that new data still goes to the disk it points to.
-        if (beside is not null && IsIn(beside, source) && (Directory.Exists(beside) || RealPathResolver.IsLink(source)))
+        if (beside is not null && IsIn(beside, source) && (Directory.Exists(beside) || FileLocation.IsLink(source)))
             return MoveContent(source, beside, name);
         DirectoryCreator.Ensure(directory, FileModes.SecretDirectory);
         var target = FreeName(directory, name);
@@ -188,7 +188,7 @@ public sealed class NodeFileArchiver(string directory, TimeProvider time)
 
     private string FreeName(string folder, string name)
     {
-        var stem = Path.Combine(folder, $"{CompactTimeFormatter.Seconds(time.GetUtcNow())}-{name}");
+        var stem = Path.Combine(folder, $"{CompactTime.Seconds(time.GetUtcNow())}-{name}");
         var candidate = stem;
         for (var i = 2; Path.Exists(candidate) || Path.Exists(candidate + PartialSuffix) || Path.Exists(candidate + MovingSuffix); i++)
             candidate = $"{stem}-{i}";

@@ -11,7 +11,7 @@ namespace Cpctl.NodeLocal;
 /// <param name="ClusterId">The cluster's GUID, which is stored with its CA keys.</param>
 /// <param name="Endpoint">The cluster's control-plane endpoint, host:port.</param>
 /// <param name="RuntimeSocket">Where the node's container runtime listens. Earlier releases wrote null, which means
-/// <see cref="ContainerRuntimeSocketPaths.Containerd"/>.</param>
+/// <see cref="RuntimeSockets.Containerd"/>.</param>
 public sealed record NodeIdentity(string Name, string Ip, NodeRole Role, Guid ClusterId, string Endpoint, string? RuntimeSocket = null)
 {
     /// <summary>The node's address in the other IP family; null in a single-stack cluster.</summary>

@@ -21,7 +21,7 @@ public sealed class NodePaths
     private readonly string _runtime;
 
     public NodePaths(string root = "/")
-        : this(root, ContainerRuntimeSocketPaths.Containerd) { }
+        : this(root, RuntimeSockets.Containerd) { }
 
     private NodePaths(string root, string runtime) => (Root, _runtime) = (Path.GetFullPath(root), runtime);
 
@@ -264,7 +264,7 @@ public sealed class NodePaths
 
     /// <summary>The same paths with another container runtime.</summary>
     /// <param name="socket">Its socket as seen on the node; null for containerd's usual one.</param>
-    public NodePaths WithRuntime(string? socket) => new(Root, socket ?? ContainerRuntimeSocketPaths.Containerd);
+    public NodePaths WithRuntime(string? socket) => new(Root, socket ?? RuntimeSockets.Containerd);
 
     /// <summary>
     /// Returns the paths of the directory tree with the spare (backup) copy of <paramref name="path"/>, from which a damaged file is

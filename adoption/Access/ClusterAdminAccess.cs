@@ -54,7 +54,7 @@ internal sealed class ClusterAdminAccess : IDisposable
     /// <param name="known">Addresses of control-plane nodes, for when this node's etcd member is down.</param>
     /// <exception cref="CpctlException">Not root or not on a control-plane node (exit code 2), or the CA is unusable (3).</exception>
     public static async Task<ClusterAdminAccess> OpenAsync(
-        NodeCommandDependencies services,
+        NodeServices services,
         IReadOnlyList<string> known,
         CancellationToken cancellationToken
     )
@@ -72,7 +72,7 @@ internal sealed class ClusterAdminAccess : IDisposable
 
         var administrator = ShortLivedAdminCredentials.Of(
             ClusterConnectionConfig.FromKubeconfig(paths.AdminKubeconfig),
-            ClusterKeySet.TryLoad(paths)
+            SignerSet.TryLoad(paths)
                 ?? Usable(KubeadmNode.Read(paths, services.Host).ReadKeys(keepsEtcd: false, time))
                     .ToSigners(Guid.Empty, new EncryptionKeys { Active = EncryptionKey.None }),
             $"cpctl:administrator:{services.Host.HostName}",
@@ -81,15 +81,15 @@ internal sealed class ClusterAdminAccess : IDisposable
         );
         var etcd = EtcdPool(paths);
         string[] members = [.. EndpointsOf(known).Union(KubeadmApiServer(paths).EtcdServers, StringComparer.Ordinal)];
-        var view = await new EtcdDisruptionGateStore(etcd).ObserveAsync(members, cancellationToken);
+        var view = await new EtcdGateStore(etcd).ObserveAsync(members, cancellationToken);
         string[] servers = [.. view.Members.Select(member => AddressOf(member.Info)).OfType<string>().Union(known, StringComparer.Ordinal)];
         Uri[] endpoints = [.. servers.Select(UrlOf), .. administrator.Endpoints];
         return new(administrator with { Endpoints = endpoints, TlsServerName = ServerName, Proxy = null }, etcd, servers, time);
     }
 
-    /// <summary>Loads the CAs and service-account keys from a kubeadm node's files into a <see cref="ClusterKeySet"/>.</summary>
+    /// <summary>Loads the CAs and service-account keys from a kubeadm node's files into a <see cref="SignerSet"/>.</summary>
     /// <exception cref="CpctlException">Exit code 3: a CA or its key is missing or unusable.</exception>
-    public static ClusterKeySet KubeadmSigners(KubeadmNode node, Guid clusterId, EncryptionKeys encryption, TimeProvider time) =>
+    public static SignerSet KubeadmSigners(KubeadmNode node, Guid clusterId, EncryptionKeys encryption, TimeProvider time) =>
         Usable(node.ReadKeys(keepsEtcd: true, time)).ToSigners(clusterId, encryption);
 
     /// <summary>Creates etcd clients with the API server's client certificate: kubeadm's while its manifest exists, else cpctl's.</summary>
@@ -101,8 +101,8 @@ internal sealed class ClusterAdminAccess : IDisposable
     public static string? AddressOf(EtcdMemberListEntry member) =>
         member.PeerUrls is [var url, ..] && Uri.TryCreate(url, UriKind.Absolute, out var peer) ? peer.IdnHost : null;
 
-    public Task<EtcdClusterView> ObserveAsync(CancellationToken cancellationToken) =>
-        new EtcdDisruptionGateStore(Etcd).ObserveAsync(EtcdEndpoints, cancellationToken);
+    public Task<ClusterView> ObserveAsync(CancellationToken cancellationToken) =>
+        new EtcdGateStore(Etcd).ObserveAsync(EtcdEndpoints, cancellationToken);
 
     /// <summary>Lists the ControlPlaneNodes; empty if their CRD is not installed.</summary>
     public async Task<IReadOnlyList<ControlPlaneNode>> ManagedNodesAsync(CancellationToken cancellationToken) =>
@@ -132,7 +132,7 @@ internal sealed class ClusterAdminAccess : IDisposable
     public async Task<string?> ServerFaultAsync(string address, CancellationToken cancellationToken)
     {
         using var server = new KubernetesClient(_access.WithEndpoints([UrlOf(address)]), _time, NullLogger.Instance);
-        return await LocalApiServerAccess.FaultAsync(server, cancellationToken);
+        return await LocalApi.FaultAsync(server, cancellationToken);
     }
 
     public void Dispose()
@@ -159,5 +159,5 @@ internal sealed class ClusterAdminAccess : IDisposable
 
     private static string[] EndpointsOf(IEnumerable<string> servers) => [.. servers.Select(EtcdUrls.Client), EtcdUrls.Local];
 
-    private static Uri UrlOf(string address) => new($"https://{new NodeNameAndAddress("", address).Endpoint(ComponentPorts.ApiServer)}");
+    private static Uri UrlOf(string address) => new($"https://{new NodeNaming("", address).Endpoint(ComponentPorts.ApiServer)}");
 }

@@ -11,7 +11,7 @@ using Cpctl.Pki.Rotation;
 namespace Cpctl.Adoption.Adopt;
 
 /// <summary><c>cpctl adopt abort</c>: restores every node's files from before the adoption, and deletes cpctl's objects.</summary>
-public sealed class AdoptionAborter(NodeCommandDependencies services, IUserDialog dialog)
+public sealed class AdoptionAborter(NodeServices services, IUserDialog dialog)
 {
     /// <returns>The closing message.</returns>
     /// <exception cref="CpctlException">Exit code 3: the saved kubeadm files no longer fit the cluster.</exception>
@@ -20,7 +20,7 @@ public sealed class AdoptionAborter(NodeCommandDependencies services, IUserDialo
         {
             using var cluster = await ClusterAdminAccess.OpenAsync(services, [], cancellationToken);
             var tasks = new NodeTaskRunner(services, cluster);
-            if (await AdoptionProgress.TryReadAsync(cluster, cancellationToken) is not { } record)
+            if (await AdoptionRecord.TryReadAsync(cluster, cancellationToken) is not { } record)
             {
                 if (await cluster.Api.DefinedAtAsync(ResourceTypes.ControlPlanes, cancellationToken) is not null)
                     throw Refused(["cpctl has made this cluster, or has restored it"]);
@@ -39,7 +39,7 @@ public sealed class AdoptionAborter(NodeCommandDependencies services, IUserDialo
                 throw Refused(obstacles);
             }
 
-            var names = record.Changed.Count == 0 ? "no node" : NameListFormatter.Of(record.Changed.Select(node => node.Name));
+            var names = record.Changed.Count == 0 ? "no node" : NameList.Of(record.Changed.Select(node => node.Name));
             var plan =
                 $"The files from before the adoption return to {names}, workers in batches. cpctl's objects are deleted, "
                 + $"with namespace {WellKnownNames.SystemNamespace}. Settings that were changed in the ControlPlane since are lost.\n";
@@ -66,7 +66,7 @@ public sealed class AdoptionAborter(NodeCommandDependencies services, IUserDialo
         });
 
     /// <summary>Lists the cluster changes since the adoption that would break kubeadm's saved files. Pure.</summary>
-    internal static IReadOnlyList<string> Obstacles(AdoptionProgress record, ControlPlane? live, IEnumerable<ControlPlaneNode> nodes)
+    internal static IReadOnlyList<string> Obstacles(AdoptionRecord record, ControlPlane? live, IEnumerable<ControlPlaneNode> nodes)
     {
         if (record.Kind == AdoptionOperation.Ejection)
             return ["the cluster is being ejected"];
@@ -102,7 +102,7 @@ public sealed class AdoptionAborter(NodeCommandDependencies services, IUserDialo
 
     private static async Task<IReadOnlyList<string>> ObstaclesAsync(
         ClusterAdminAccess cluster,
-        AdoptionProgress record,
+        AdoptionRecord record,
         CancellationToken cancellationToken
     ) =>
         Obstacles(

@@ -14,23 +14,23 @@ using Cpctl.StaticPods.RevisionStorage;
 namespace Cpctl.Adoption.Adopt;
 
 /// <summary>Creates the objects that the first agent and operator of an adopted cluster need. Safe to repeat.</summary>
-internal sealed class AdoptionObjectCreator(NodeCommandDependencies services, ClusterAdminAccess cluster)
+internal sealed class AdoptionObjectCreator(NodeServices services, ClusterAdminAccess cluster)
 {
-    public async Task EnsureAsync(AdoptionProgress record, CancellationToken cancellationToken)
+    public async Task EnsureAsync(AdoptionRecord record, CancellationToken cancellationToken)
     {
         var (spec, id) = (record.ReadSpec(), record.Origin!.ClusterId);
         await Task.WhenAll(
             CrdRbacManifests.For(ReleaseVersion.Parse(spec.Version)).Select(manifest => cluster.ApplyAsync(manifest, cancellationToken))
         );
 
-        var signers = ClusterKeySet.TryLoad(services.Paths)
+        var signers = SignerSet.TryLoad(services.Paths)
             ?? NodeAdoptionCheck.Signers(KubeadmNode.Read(services.Paths, services.Host), id, services.Time);
         var facts = new ClusterRenderInputs(id, spec.ControlPlaneEndpoint!, spec.Images.Cpctl!)
         {
             PoolKubelets = (record.Pools?.AsEnumerable() ?? [])
                 .Where(pool => record.ControlPlane.Any(member => member.Name == pool.Key))
                 .OrderBy(pool => pool.Key, StringComparer.Ordinal)
-                .ToDictionary(pool => pool.Key, pool => NodePoolKubeletOverrides.Read(pool.Value)!, StringComparer.Ordinal),
+                .ToDictionary(pool => pool.Key, pool => PoolKubelet.Read(pool.Value)!, StringComparer.Ordinal),
         };
         var revision = Revision.After(null, RevisionRenderer.Render(spec, facts));
         await EnsureAsync(ResourceTypes.Secrets, RevisionSecret.Of(revision, signers), cancellationToken);
@@ -76,8 +76,8 @@ internal sealed class AdoptionObjectCreator(NodeCommandDependencies services, Cl
     /// </summary>
     private async Task<ControlPlaneNode> InPoolAsync(NodeTaskTarget node, string? settings, CancellationToken cancellationToken)
     {
-        var name = KubeletSettingsSplitter.NameOf(settings);
-        if (NodePoolKubeletOverrides.Read(settings) is { } kubelet)
+        var name = KubeletPools.NameOf(settings);
+        if (PoolKubelet.Read(settings) is { } kubelet)
         {
             var pool = new NodePool
             {

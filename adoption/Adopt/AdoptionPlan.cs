@@ -30,10 +30,10 @@ public sealed record AdoptionPlan(
     /// <summary>
     /// All expected changes on this node, including <see cref="Flags"/>. Any other change rolls the node back to kubeadm.
     /// </summary>
-    public IReadOnlyList<NodeSettingDifference> Differences { get; init; } = [];
+    public IReadOnlyList<NodeDifference> Differences { get; init; } = [];
 
     /// <summary>The initial progress record of the adoption; null if the adoption is refused.</summary>
-    internal AdoptionProgress? Record { get; init; }
+    internal AdoptionRecord? Record { get; init; }
 }
 
 /// <summary>A group of nodes with equal kubelet settings. Kubelet holds only the fields that differ between groups.</summary>

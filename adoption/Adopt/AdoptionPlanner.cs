@@ -29,7 +29,7 @@ namespace Cpctl.Adoption.Adopt;
 /// <summary>
 /// <c>cpctl adopt plan</c>: reads this node's files, etcd and the API, and works out what an adoption would do. Changes nothing.
 /// </summary>
-public sealed class AdoptionPlanner(NodeCommandDependencies services, AdoptionOptions options)
+public sealed class AdoptionPlanner(NodeServices services, AdoptionOptions options)
 {
     /// <summary>The cpctl pods that start on a node while all of kubeadm's pods still run, and so need extra capacity.</summary>
     private static readonly string[] Additional =
@@ -63,11 +63,7 @@ public sealed class AdoptionPlanner(NodeCommandDependencies services, AdoptionOp
         try
         {
             if (Expired() is [_, ..] expired)
-            {
-                return Refused([
-                    $"{NameListFormatter.Of(expired)} have expired: run `cpctl certs renew --kubeadm` on each control-plane node",
-                ]);
-            }
+                return Refused([$"{NameList.Of(expired)} have expired: run `cpctl certs renew --kubeadm` on each control-plane node"]);
 
             using var cluster = await ClusterAdminAccess.OpenAsync(services, [], cancellationToken);
             var view = await cluster.ObserveAsync(cancellationToken);
@@ -100,11 +96,11 @@ public sealed class AdoptionPlanner(NodeCommandDependencies services, AdoptionOp
             select Path.GetFileName(file.File.Path),
         ];
 
-    private static IEnumerable<string> Changes(ControlPlaneSpec spec, ClusterKeySet signers, IReadOnlyList<NodeTaskTarget> members)
+    private static IEnumerable<string> Changes(ControlPlaneSpec spec, SignerSet signers, IReadOnlyList<NodeTaskTarget> members)
     {
         if (members.Count == 1)
             yield return "requests wait for a few seconds while the only etcd member restarts";
-        if (members.Count > 1 && spec.ControlPlaneEndpoint == new NodeNameAndAddress("", members[0].Ip).Endpoint(ComponentPorts.ApiServer))
+        if (members.Count > 1 && spec.ControlPlaneEndpoint == new NodeNaming("", members[0].Ip).Endpoint(ComponentPorts.ApiServer))
             yield return $"the endpoint is the address of {members[0].Name}, which joins need: --patch can set controlPlaneEndpoint";
         if (signers.Encryption.Active == EncryptionKey.None)
             yield return "Secrets stay unencrypted until you run `cpctl certs rotate encryption`";
@@ -119,29 +115,24 @@ public sealed class AdoptionPlanner(NodeCommandDependencies services, AdoptionOp
     private async Task<AdoptionPlan> PlanAsync(
         KubeadmNode node,
         ClusterAdminAccess cluster,
-        EtcdClusterView view,
+        ClusterView view,
         CancellationToken cancellationToken
     )
     {
         var nodes = await cluster.Api.ListAllAsync(ResourceTypes.Nodes, null, null, cancellationToken);
-        var derived = SpecFromKubeadmNode.Of(node, node.ReadEndpoint(), inPlace: true, AdoptionEligibilityRules.NamesOfWorkers(nodes));
-        var pooled =
-            nodes.Count > 1 && options.Patch?.Names("kubelet.extraArgs") != true ? KubeletSettingsSplitter.TakeFlags(derived.Fields) : [];
+        var derived = SpecFromKubeadmNode.Of(node, node.ReadEndpoint(), inPlace: true, AdoptionRules.NamesOfWorkers(nodes));
+        var pooled = nodes.Count > 1 && options.Patch?.Names("kubelet.extraArgs") != true ? KubeletPools.TakeFlags(derived.Fields) : [];
         var loaded = await SystemdEtcdMember.WithLoadedImageAsync(node, derived.Fields, services.Time, cancellationToken);
         var spec = await CompleteAsync(node, SpecPatch.Merge(loaded, options.Patch?.Fields ?? []), cancellationToken);
-        var members = AdoptionEligibilityRules.ControlPlane(view, nodes, node.Name, spec);
-        var (workers, skipped) = options.SkipsWorkers ? ([], []) : AdoptionEligibilityRules.Workers(nodes, spec);
-        List<string> refusals = [.. AdoptionEligibilityRules.Refusals(view, nodes, spec.Rollout.AllowOutage)];
+        var members = AdoptionRules.ControlPlane(view, nodes, node.Name, spec);
+        var (workers, skipped) = options.SkipsWorkers ? ([], []) : AdoptionRules.Workers(nodes, spec);
+        List<string> refusals = [.. AdoptionRules.Refusals(view, nodes, spec.Rollout.AllowOutage)];
         if (members is not [var own, ..] || own.Name != node.Name)
             return Refused([.. refusals.DefaultIfEmpty($"this node, {node.Name}, has no etcd member or no Node")]);
 
         // Read all workers, even with --skip-workers: adopted later, they keep their settings only if the spec has just the shared ones.
-        var running = await KubeletSettingsSplitter.ReadAsync(
-            cluster,
-            [.. members, .. AdoptionEligibilityRules.Workers(nodes, spec).Able],
-            cancellationToken
-        );
-        var (shared, pools) = KubeletSettingsSplitter.Split(loaded, running);
+        var running = await KubeletPools.ReadAsync(cluster, [.. members, .. AdoptionRules.Workers(nodes, spec).Able], cancellationToken);
+        var (shared, pools) = KubeletPools.Split(loaded, running);
         var fields = SpecPatch.Merge(shared, options.Patch?.Fields ?? []);
         spec = await CompleteAsync(node, fields, cancellationToken);
 
@@ -149,18 +140,13 @@ public sealed class AdoptionPlanner(NodeCommandDependencies services, AdoptionOp
         var id = Guid.Parse((await cluster.Api.GetAsync(ResourceTypes.Namespaces, null, "kube-system", cancellationToken)).Metadata.Uid!);
         var signers = NodeAdoptionCheck.Signers(node, id, services.Time);
         var dropped = derived.DroppedNames.Count > 0 ? derived.DroppedNames : null;
-        var record = new AdoptionProgress(
+        var record = new AdoptionRecord(
             AdoptionOperation.Adoption,
             JsonSerializer.SerializeToNode(spec, ApiJson.Default.ControlPlaneSpec)!.AsObject(),
             members
         )
         {
-            Origin = new(
-                id,
-                KubeletSettingsSplitter.Split(derived.Fields, running).Shared,
-                NodeAdoptionCheck.Fingerprint(signers),
-                dropped
-            ),
+            Origin = new(id, KubeletPools.Split(derived.Fields, running).Shared, NodeAdoptionCheck.Fingerprint(signers), dropped),
         };
         var task = record.TaskFor(own, NodeTaskKind.CheckAdoption) with { RunningKubelet = running.GetValueOrDefault(own) };
         using var work = new NodeTaskContext(task, services, _ => { });
@@ -193,15 +179,15 @@ public sealed class AdoptionPlanner(NodeCommandDependencies services, AdoptionOp
             ClusterConfigReader.Document(fields),
             [
                 .. from one in differences
-                where one is { Kind: NodeSettingDifference.Flag, Component: not ComponentNames.Kubelet }
+                where one is { Kind: NodeDifference.Flag, Component: not ComponentNames.Kubelet }
                 select new FlagChange(one.Component, one.Name, one.Before, one.After),
             ],
-            [.. check.Losses ?? [], .. AdoptionEligibilityRules.MovedAddresses(members, nodes)],
+            [.. check.Losses ?? [], .. AdoptionRules.MovedAddresses(members, nodes)],
             [
-                .. doctor.Findings.Where(one => one.Severity < FindingSeverity.Notice).Select(one => one.What),
+                .. doctor.Findings.Where(one => one.Severity < Severity.Notice).Select(one => one.What),
                 .. skipped,
                 .. pooled.Select(flag => $"the kubelet's --{flag} stays in the pools of the nodes that have it; new nodes do not get it"),
-                .. AdoptionEligibilityRules.KubeProxyRisks(proxy?.Data?.Values.AsEnumerable() ?? []),
+                .. AdoptionRules.KubeProxyRisks(proxy?.Data?.Values.AsEnumerable() ?? []),
                 .. SystemdEtcdAdoptionRules.Changes(node.EtcdService, spec),
                 .. new KubeadmFileTree(services.Paths).Risks(),
                 .. Changes(spec, signers, members),
@@ -220,18 +206,15 @@ public sealed class AdoptionPlanner(NodeCommandDependencies services, AdoptionOp
     /// </summary>
     private async Task<ControlPlaneSpec> CompleteAsync(KubeadmNode node, JsonObject fields, CancellationToken cancellationToken)
     {
-        var given = ClusterConfigFileLoader.ForeignCluster(
-            fields,
-            options.Patch is null ? "the derived spec" : "the derived spec with this patch"
-        );
-        given = options.Image is { } image ? ClusterConfigFileLoader.WithImage(given, image) : given;
+        var given = ConfigFile.ForeignCluster(fields, options.Patch is null ? "the derived spec" : "the derived spec with this patch");
+        given = options.Image is { } image ? ConfigFile.WithImage(given, image) : given;
         using var cri = new CriClient(services.Paths.WithRuntime(node.RuntimeSocket).RuntimeSocket, services.Time);
         var completed = await new NewClusterDefaults(cri).CompleteAsync(
             given with
             {
                 Spec = KubeProxyEnabledDefault.OfExistingCluster(given.Spec, isOwn: false),
             },
-            new NodeNameAndAddress(node.Name, node.ApiUrl?.IdnHost ?? $"{services.Host.PrimaryAddress}"),
+            new NodeNaming(node.Name, node.ApiUrl?.IdnHost ?? $"{services.Host.PrimaryAddress}"),
             cancellationToken
         );
         return completed.Spec;

@@ -37,8 +37,8 @@ public sealed class ClusterAdoption(
 
     private static readonly TimeSpan TokenLife = TimeSpan.FromMinutes(30);
 
-    private readonly NodeCommandDependencies _services = access.Services;
-    private AdoptionProgress _record = null!;
+    private readonly NodeServices _services = access.Services;
+    private AdoptionRecord _record = null!;
     private IReadOnlyDictionary<NodeTaskTarget, JsonObject> _kubelets = new Dictionary<NodeTaskTarget, JsonObject>();
     private JsonObject? _workerSpec;
     private string? _bundle;
@@ -60,7 +60,7 @@ public sealed class ClusterAdoption(
             throw Refused(plan.Refusals);
 
         using var cluster = await ClusterAdminAccess.OpenAsync(_services, [], cancellationToken);
-        var stored = await AdoptionProgress.TryReadAsync(cluster, cancellationToken);
+        var stored = await AdoptionRecord.TryReadAsync(cluster, cancellationToken);
         _record =
             stored is not null ? Resumed(stored)
             : plan is not null ? plan.Record ?? throw Refused(plan.Refusals)
@@ -77,7 +77,7 @@ public sealed class ClusterAdoption(
         ];
         if (members.Length + workers.Count > 0)
         {
-            _kubelets = await KubeletSettingsSplitter.ReadAsync(cluster, [.. members, .. workers], cancellationToken);
+            _kubelets = await KubeletPools.ReadAsync(cluster, [.. members, .. workers], cancellationToken);
             await AdoptionPhase.RunAllAsync(
                 dialog,
                 [
@@ -104,7 +104,7 @@ public sealed class ClusterAdoption(
     private static CpctlException Refused(IEnumerable<string> reasons, string remedy = "Correct this, then run the same command again.") =>
         new(ExitCode.Refused, Refusal, string.Join('\n', reasons), $"{remedy} Nothing was changed.");
 
-    private AdoptionProgress Resumed(AdoptionProgress stored)
+    private AdoptionRecord Resumed(AdoptionRecord stored)
     {
         if (stored.Kind != AdoptionOperation.Adoption)
         {
@@ -125,7 +125,7 @@ public sealed class ClusterAdoption(
             : stored;
     }
 
-    private static async Task<AdoptionProgress> OfOwnClusterAsync(ClusterAdminAccess cluster, CancellationToken cancellationToken) =>
+    private static async Task<AdoptionRecord> OfOwnClusterAsync(ClusterAdminAccess cluster, CancellationToken cancellationToken) =>
         new(AdoptionOperation.Adoption, await cluster.LiveSpecAsync(cancellationToken), []);
 
     /// <summary>Finds the workers that still need an agent: those with no ControlPlaneNode, or with an unfinished adoption.</summary>
@@ -149,7 +149,7 @@ public sealed class ClusterAdoption(
         // A worker that is adopted later gets the cluster's current settings and image.
         if (_record.Adopted.Count > 0 && _record.ControlPlane.All(node => _record.Adopted.Contains(node.Name)))
             _workerSpec = await cluster.LiveSpecAsync(cancellationToken);
-        return AdoptionEligibilityRules.Workers(nodes.Where(node => !finished.Contains(node.Metadata.Name!)), _record.ReadSpec());
+        return AdoptionRules.Workers(nodes.Where(node => !finished.Contains(node.Metadata.Name!)), _record.ReadSpec());
     }
 
     private NodeTask TaskFor(NodeTaskTarget node, NodeTaskKind action) =>
@@ -172,7 +172,7 @@ public sealed class ClusterAdoption(
         {
             var members = _record.ControlPlane;
             string[] names = [.. members.SelectMany(node => new[] { node.Name, node.Ip, node.SecondIp }).OfType<string>()];
-            var shown = plan is null ? null : new AdoptionPlanSummary(NodeSettingsComparer.Items(plan.Differences, members[0].Ip), names);
+            var shown = plan is null ? null : new AdoptionPlanSummary(NodeComparison.Items(plan.Differences, members[0].Ip), names);
 
             // Skip nodes whose adoption has started: they already passed the check, and may be restarting.
             var checks = nodes
@@ -188,7 +188,7 @@ public sealed class ClusterAdoption(
                 .. from result in results
                 from loss in result.Value.Losses ?? []
                 group result.Key by loss into same
-                select $"{NameListFormatter.Of(same)}: {same.Key}",
+                select $"{NameList.Of(same)}: {same.Key}",
                 .. from result in results
                 where result.Value.PoolKubelet != _record.Pools?.GetValueOrDefault(result.Key)
                 select $"{result.Key}: its kubelet's settings differ from those with which the adoption began",
@@ -220,7 +220,7 @@ public sealed class ClusterAdoption(
     )
     {
         // Back up only if there is no adoption record yet. Otherwise an earlier run made the backup, before it added cpctl's objects.
-        if (await AdoptionProgress.TryReadAsync(cluster, cancellationToken) is null)
+        if (await AdoptionRecord.TryReadAsync(cluster, cancellationToken) is null)
         {
             try
             {
@@ -321,7 +321,7 @@ public sealed class ClusterAdoption(
             () => tokens.CreateAsync(NodeRole.Worker, TokenLife, $"adoption of {node.Name}", cancellationToken),
             cancellationToken
         );
-        var pin = ClusterKeySet.TryLoad(_services.Paths)!.Cluster.Active.Pin;
+        var pin = SignerSet.TryLoad(_services.Paths)!.Cluster.Active.Pin;
         var join = new JoinArguments(task.Spec.ControlPlaneEndpoint!, token.Value, pin.Value, node.Name, node.Ip, IsWorker: true);
         var result = await NodeComparisonTaskRunner.RunAsync(cluster, tasks, task with { Join = join }, report, cancellationToken);
         await cluster.RetryAsync(() => tokens.DeleteAsync(token.Value, cancellationToken), cancellationToken);
@@ -335,7 +335,7 @@ public sealed class ClusterAdoption(
     private string Closing(int adopted) =>
         adopted == 0
             ? "There is no node to adopt. Nothing to do.\n"
-            : $"cpctl manages {NameListFormatter.Of(_record.Adopted)}.\n"
+            : $"cpctl manages {NameList.Of(_record.Adopted)}.\n"
                 + (_bundle is null ? "" : $"The cluster as it was before is in {_bundle}.\n")
                 + "Next: `cpctl status`. Change settings with `kubectl edit controlplane cluster`.\n"
                 + (_record.Origin is null ? "" : "`cpctl adopt abort` restores the old files; later, `cpctl eject` goes back.\n");

@@ -20,7 +20,7 @@ internal static class ClusterApiOwnershipCheck
             Name: Annotation(node, $"{Prefix}cluster-name") ?? "NAME",
             Namespace: Annotation(node, $"{Prefix}cluster-namespace") ?? "NAMESPACE"
         ) into owned
-        select $"Cluster API owns {NameListFormatter.Of(owned)}, and would replace adopted machines. In its management cluster, run "
+        select $"Cluster API owns {NameList.Of(owned)}, and would replace adopted machines. In its management cluster, run "
             + $"`kubectl -n {owned.Key.Namespace} patch clusters.cluster.x-k8s.io {owned.Key.Name} --type merge "
             + "-p '{\"spec\":{\"paused\":true}}'`, "
             + $"and then in this cluster `kubectl annotate nodes --all {Machine}-`. "

@@ -18,7 +18,7 @@ namespace Cpctl.Adoption.Comparison;
 
 /// <summary>Observes the components that run on this node: their processes, their sockets, their certificates and /configz.</summary>
 /// <param name="api">An administrator's client; null on a worker, which asks for /configz with its kubelet's credentials.</param>
-internal sealed class NodeSettingsObserver(NodeCommandDependencies services, string name, string ip, KubernetesClient? api)
+internal sealed class NodeSettingsObserver(NodeServices services, string name, string ip, KubernetesClient? api)
 {
     /// <summary>The first port that Linux gives to a listener that asks for any port, as a kubelet's streaming server does.</summary>
     private const int FirstEphemeralPort = 32768;
@@ -32,9 +32,9 @@ internal sealed class NodeSettingsObserver(NodeCommandDependencies services, str
 
     /// <summary>Observes the node before a change. A kubelet that does not serve /configz is described by its files and flags.</summary>
     /// <exception cref="InvalidDataException">A component does not run.</exception>
-    public async Task<NodeComponentSettings> BeforeAsync(CancellationToken cancellationToken)
+    public async Task<NodeBehavior> BeforeAsync(CancellationToken cancellationToken)
     {
-        NodeComponentSettings? node = null;
+        NodeBehavior? node = null;
         var missing = await _polling.TryUntilAsync(
             TimeSpan.FromSeconds(20),
             async token =>
@@ -50,7 +50,7 @@ internal sealed class NodeSettingsObserver(NodeCommandDependencies services, str
 
     /// <summary>Compares the node after a change. It waits a minute at most for old processes to end and new ones to listen.</summary>
     /// <returns>Every difference that was not predicted, with its values; null if there is none.</returns>
-    public Task<string?> CompareAsync(NodeComponentSettings before, NodeComponentSettings predicted, CancellationToken cancellationToken) =>
+    public Task<string?> CompareAsync(NodeBehavior before, NodeBehavior predicted, CancellationToken cancellationToken) =>
         _polling.TryUntilAsync(
             TimeSpan.FromMinutes(1),
             async token =>
@@ -59,7 +59,7 @@ internal sealed class NodeSettingsObserver(NodeCommandDependencies services, str
                 if (after is null || problem is not null)
                     return $"the node can't be compared with its earlier state: {problem}";
 
-                var unexpected = NodeSettingsComparer.Unexpected(before, predicted, after);
+                var unexpected = NodeComparison.Unexpected(before, predicted, after);
                 return unexpected.Count == 0
                     ? null
                     : $"the node differs in ways that the plan did not show:\n{string.Join('\n', unexpected)}";
@@ -89,16 +89,13 @@ internal sealed class NodeSettingsObserver(NodeCommandDependencies services, str
             .Replace($"-{ApiServerPortSwitch.Second}.log", $"-{ApiServerPortSwitch.First}.log", StringComparison.Ordinal);
 
     /// <returns>The node's behavior (null if a component does not run), and a description of what could not be observed.</returns>
-    private async Task<(NodeComponentSettings? Node, string? Problem)> TryObserveAsync(
-        bool readsConfigz,
-        CancellationToken cancellationToken
-    )
+    private async Task<(NodeBehavior? Node, string? Problem)> TryObserveAsync(bool readsConfigz, CancellationToken cancellationToken)
     {
-        if (RunningKubeletSettings.TryRead(services.Paths, services.Host) is not { } kubelet)
+        if (RunningKubelet.TryRead(services.Paths, services.Host) is not { } kubelet)
             return (null, "the kubelet does not run");
 
         var (configz, problem) = readsConfigz && Configz is null ? await ConfigzAsync(kubelet, cancellationToken) : (Configz, null);
-        var node = NodeComponentSettings.Of(kubelet, configz);
+        var node = NodeBehavior.Of(kubelet, configz);
         foreach (var component in ComponentPod.Components.Where(_ => api is not null).Prepend(ComponentNames.Kubelet))
         {
             var (process, sockets) = services
@@ -123,7 +120,7 @@ internal sealed class NodeSettingsObserver(NodeCommandDependencies services, str
             }
         }
 
-        foreach (var (_, component, kind, port) in NodeSettingsPredictor.Certificates.Where(_ => api is not null))
+        foreach (var (_, component, kind, port) in NodePrediction.Certificates.Where(_ => api is not null))
         {
             if (await ServedCertificateReader.ReadAsync(ip, port, services.Time, cancellationToken) is not { } certificate)
                 return (null, $"{component} serves no certificate on port {port} of {ip}");
@@ -133,10 +130,7 @@ internal sealed class NodeSettingsObserver(NodeCommandDependencies services, str
         return (node, problem);
     }
 
-    private async Task<(JsonObject? Configz, string? Problem)> ConfigzAsync(
-        RunningKubeletSettings kubelet,
-        CancellationToken cancellationToken
-    )
+    private async Task<(JsonObject? Configz, string? Problem)> ConfigzAsync(RunningKubelet kubelet, CancellationToken cancellationToken)
     {
         using var limit = new TimeoutToken(RequestLimit, services.Time, cancellationToken);
         try

@@ -31,7 +31,7 @@ internal static class CertificateRules
             Run
         );
 
-    private static IEnumerable<CheckFinding> Run(DoctorObservations facts) =>
+    private static IEnumerable<Finding> Run(DoctorObservations facts) =>
         facts.Certificates.Judge(files =>
             files
                 .OrderBy(file => First(file)?.NotAfter)
@@ -45,14 +45,14 @@ internal static class CertificateRules
             .Inspection.Certificates.FirstOrDefault(one => !one.IsAuthority || file.File.Renewer == CertificateRenewer.Rotation)
             ?.Certificate;
 
-    private static IEnumerable<CheckFinding> Defects(InspectedCertificateFile file, DoctorObservations facts) =>
+    private static IEnumerable<Finding> Defects(InspectedCertificateFile file, DoctorObservations facts) =>
         file.Inspection.Defects.Select(defect =>
             PkiFileInspector.IsExposure(defect)
-                ? CheckFinding.Warning(defect, "Run `chmod 600` on the file. If others may have read the key, replace it.")
-                : CheckFinding.Error($"{file.File.Path}: {defect}", Remedy(file, facts))
+                ? Finding.Warning(defect, "Run `chmod 600` on the file. If others may have read the key, replace it.")
+                : Finding.Error($"{file.File.Path}: {defect}", Remedy(file, facts))
         );
 
-    private static IEnumerable<CheckFinding> Expiry(InspectedCertificateFile file, DoctorObservations facts)
+    private static IEnumerable<Finding> Expiry(InspectedCertificateFile file, DoctorObservations facts)
     {
         if (First(file) is not { } certificate)
             yield break;
@@ -75,10 +75,10 @@ internal static class CertificateRules
         };
 
         // Expired and not yet valid certificates are already reported as defects, so they need no second finding.
-        FindingSeverity? severity = CertificateStateRule.Of(status, facts.Now) switch
+        Severity? severity = CertificateStateRule.Of(status, facts.Now) switch
         {
-            CertificateState.Overdue => end - facts.Now < Imminent ? FindingSeverity.Error : FindingSeverity.Warning,
-            CertificateState.Due when !isAutomatic => FindingSeverity.Notice,
+            CertificateState.Overdue => end - facts.Now < Imminent ? Severity.Error : Severity.Warning,
+            CertificateState.Due when !isAutomatic => Severity.Notice,
             _ => null,
         };
         if (severity is { } found)
@@ -89,12 +89,7 @@ internal static class CertificateRules
                 1 => "1 day",
                 var days => $"{days} days",
             };
-            yield return new(
-                found,
-                null,
-                $"{file.File.Path} expires in {left}, at {ReadableTimeFormatter.Minutes(end)}",
-                Remedy(file, facts)
-            );
+            yield return new(found, null, $"{file.File.Path} expires in {left}, at {ReadableTime.Minutes(end)}", Remedy(file, facts));
         }
     }
 

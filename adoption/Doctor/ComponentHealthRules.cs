@@ -18,16 +18,16 @@ internal static class ComponentHealthRules
 
     public static DoctorCheck Manifests { get; } = new("manifests", "Duplicate, stray and missing static pod manifests", OfManifests);
 
-    private static IEnumerable<CheckFinding> OfComponents(DoctorObservations facts) =>
+    private static IEnumerable<Finding> OfComponents(DoctorObservations facts) =>
         facts.Api.Own is { } own
             ? own.Judge(objects => Status(objects, facts.Now))
             : facts.Api.Nodes.Judge(nodes => facts.Api.Pods.Judge(pods => Pods(nodes, pods, facts)));
 
-    private static IEnumerable<CheckFinding> OfApi(DoctorObservations facts)
+    private static IEnumerable<Finding> OfApi(DoctorObservations facts)
     {
         if (facts.Api.Version.Problem is { } problem)
         {
-            yield return CheckFinding.Error(
+            yield return Finding.Error(
                 $"admin.conf does not reach {problem}",
                 facts.Remedy(
                     "Correct certificates and etcd first. Then read the server's log: `crictl ps -a --name kube-apiserver`, `crictl logs`.",
@@ -37,19 +37,19 @@ internal static class ComponentHealthRules
         }
         else if (facts.Api.EndpointProblem is { } endpoint)
         {
-            yield return CheckFinding.Error(
+            yield return Finding.Error(
                 $"this node's API server answers, but not the cluster's endpoint {endpoint}",
                 "Check the load balancer or virtual address, and the endpoint's name in DNS."
             );
         }
     }
 
-    private static IEnumerable<CheckFinding> Status(CpctlApiObjects own, DateTimeOffset now) =>
+    private static IEnumerable<Finding> Status(CpctlApiObjects own, DateTimeOffset now) =>
         StatusReportBuilder
             .OfCluster(own.ControlPlane, own.Nodes, now)
-            .Problems.Select(problem => CheckFinding.Warning(problem, "Run `cpctl status` for the details."));
+            .Problems.Select(problem => Finding.Warning(problem, "Run `cpctl status` for the details."));
 
-    private static IEnumerable<CheckFinding> Pods(IReadOnlyList<KubeNode> nodes, IReadOnlyList<ComponentPod> pods, DoctorObservations facts)
+    private static IEnumerable<Finding> Pods(IReadOnlyList<KubeNode> nodes, IReadOnlyList<ComponentPod> pods, DoctorObservations facts)
     {
         foreach (var node in nodes.Where(node => NodeLabels.IsControlPlane(node.Metadata.Labels)))
         {
@@ -57,7 +57,7 @@ internal static class ComponentHealthRules
             if (!node.IsReady())
             {
                 var why = node.Status?.Conditions.FirstOrDefault(condition => condition.Type == "Ready")?.Message ?? "it reports nothing";
-                yield return CheckFinding.Warning(
+                yield return Finding.Warning(
                     $"the control-plane Node {name} is not Ready: {why}",
                     "Check that its machine is up, and read `journalctl -u kubelet` there."
                 );
@@ -66,7 +66,7 @@ internal static class ComponentHealthRules
             string[] down = [.. Expected(facts).Where(one => !pods.Any(pod => pod.Node == name && pod.Component == one && pod.IsReady))];
             if (down.Length > 0)
             {
-                yield return CheckFinding.Warning(
+                yield return Finding.Warning(
                     $"{name} has no ready pod of {string.Join(", ", down)}",
                     "Read the component's log on that node: `crictl ps -a`, then `crictl logs`."
                 );
@@ -77,7 +77,7 @@ internal static class ComponentHealthRules
     private static IEnumerable<string> Expected(DoctorObservations facts) =>
         ComponentPod.Components.Where(component => component != ComponentNames.Etcd || facts.Node.HasEtcdPod);
 
-    private static IEnumerable<CheckFinding> OfManifests(DoctorObservations facts)
+    private static IEnumerable<Finding> OfManifests(DoctorObservations facts)
     {
         var (files, isKubeadm) = (facts.Node.Manifests, facts.Node.Kubeadm is not null);
         foreach (var file in files)
@@ -96,14 +96,14 @@ internal static class ComponentHealthRules
                 : stray is not null ? $"{path} is in the manifest directory, and the kubelet runs it whatever its suffix"
                 : null;
             if (problem is not null)
-                yield return CheckFinding.Warning(problem, "Correct the file, or move it out of the directory.");
+                yield return Finding.Warning(problem, "Correct the file, or move it out of the directory.");
         }
 
         // Report missing manifests only on a kubeadm node. On a cpctl node, the agent restores them.
         foreach (var component in Expected(facts).Where(component => isKubeadm && StaticPodManifestFile.PodOf(files, component) is null))
         {
             var phase = component == ComponentNames.Etcd ? "etcd local" : $"control-plane {component["kube-".Length..]}";
-            yield return CheckFinding.Error(
+            yield return Finding.Error(
                 $"{facts.Node.Paths.ManifestsDirectory} has no manifest of {component}",
                 $"Put the file back, or run `kubeadm init phase {phase} --config FILE` with the cluster's configuration."
             );

@@ -25,7 +25,7 @@ internal static class CsrAndApiServiceRules
     /// <summary>
     /// Checks only each kubelet's newest request, because requests that the kubelet has abandoned stay pending for a day.
     /// </summary>
-    private static IEnumerable<CheckFinding> Pending(JsonObject list, DoctorObservations facts) =>
+    private static IEnumerable<Finding> Pending(JsonObject list, DoctorObservations facts) =>
         from request in Items(list["items"])
         let signer = $"{request["spec"]?["signerName"]}"
         let user = $"{request["spec"]?["username"]}"
@@ -35,13 +35,12 @@ internal static class CsrAndApiServiceRules
         let newest = requests.MaxBy(Created)!
         where !Items(newest["status"]?["conditions"]).Any()
         group requests.Key.Node by (IsServing: requests.Key.Signer == Serving, IsOld: facts.Now - Created(newest) > Grace) into nodes
-        select new CheckFinding(
-            nodes.Key.IsOld ? FindingSeverity.Warning : FindingSeverity.Notice,
+        select new Finding(
+            nodes.Key.IsOld ? Severity.Warning : Severity.Notice,
             null,
             nodes.Key.IsServing
-                ? "the kubelet's request for a serving certificate is pending on "
-                    + $"{NameListFormatter.Of(nodes)}; logs and exec need that certificate"
-                : $"the kubelet's request for a client certificate is pending on {NameListFormatter.Of(nodes)}",
+                ? $"the kubelet's request for a serving certificate is pending on {NameList.Of(nodes)}; logs and exec need that certificate"
+                : $"the kubelet's request for a client certificate is pending on {NameList.Of(nodes)}",
             facts.Remedy(
                 "Check the request with `kubectl describe csr`, and run `kubectl certificate approve NAME`. "
                     + "With serverTLSBootstrap, nothing in kubeadm approves serving certificates.",
@@ -49,11 +48,11 @@ internal static class CsrAndApiServiceRules
             )
         );
 
-    private static IEnumerable<CheckFinding> Unavailable(JsonObject list) =>
+    private static IEnumerable<Finding> Unavailable(JsonObject list) =>
         from service in Items(list["items"])
         from condition in Items(service["status"]?["conditions"])
         where $"{condition["type"]}" == "Available" && $"{condition["status"]}" != "True"
-        select CheckFinding.Warning(
+        select Finding.Warning(
             $"the APIService {service["metadata"]?["name"]} is not available, so no namespace can be deleted: {condition["message"]}",
             "Repair the pods behind its Service. If the add-on is gone, run `kubectl delete apiservice NAME`."
         );

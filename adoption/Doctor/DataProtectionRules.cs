@@ -25,17 +25,17 @@ internal static class DataProtectionRules
     public static DoctorCheck Backup { get; } =
         new("backup", "With kubeadm, fewer than one etcd snapshot a week. With cpctl, no current backup", OfBackups);
 
-    private static IEnumerable<CheckFinding> OfBackups(DoctorObservations facts) =>
+    private static IEnumerable<Finding> OfBackups(DoctorObservations facts) =>
         facts.Api.Own is { } own
             ? own.Judge(objects => Backups(objects.ControlPlane, facts.Now))
             : facts.Etcd.View.Judge(view => Snapshots(view, facts));
 
-    private static IEnumerable<CheckFinding> OfProvider(string provider, DoctorObservations facts)
+    private static IEnumerable<Finding> OfProvider(string provider, DoctorObservations facts)
     {
         const string Rotate = "Run `cpctl certs rotate encryption`.";
         if (provider == EncryptionProviderEntry.NoEncryption)
         {
-            yield return CheckFinding.Warning(
+            yield return Finding.Warning(
                 "this node's API server stores Secrets unencrypted, so etcd's disks and every snapshot reveal them",
                 facts.Remedy(
                     "Give every API server the same --encryption-provider-config, whose first provider for secrets is not identity. "
@@ -50,7 +50,7 @@ internal static class DataProtectionRules
         }
         else if (count.Plain > 0)
         {
-            yield return CheckFinding.Warning(
+            yield return Finding.Warning(
                 $"encryption is configured, but etcd holds unencrypted Secrets: {count.Plain} of the {count.Read} that were read",
                 facts.Remedy($"Store them again: {Rewrite}.", Rotate)
             );
@@ -58,7 +58,7 @@ internal static class DataProtectionRules
         else if (!count.IsComplete)
         {
             yield return new(
-                FindingSeverity.Notice,
+                Severity.Notice,
                 null,
                 $"only the first {count.Read} Secrets were read; they are encrypted",
                 facts.Remedy($"If some are older than the encryption, store them again: {Rewrite}.", "Nothing: cpctl encrypts all Secrets.")
@@ -66,7 +66,7 @@ internal static class DataProtectionRules
         }
     }
 
-    private static IEnumerable<CheckFinding> Backups(ControlPlane controlPlane, DateTimeOffset now) =>
+    private static IEnumerable<Finding> Backups(ControlPlane controlPlane, DateTimeOffset now) =>
         new ConfigurationRiskNoticeRule(() => [])
             .Notices(controlPlane, now)
             .Where(notice => notice.Reason == NoticeReasons.NoBackups)
@@ -77,10 +77,10 @@ internal static class DataProtectionRules
                 select condition.Message ?? "there is no current backup"
             )
             .Take(1)
-            .Select(message => CheckFinding.Warning(message, "Run `cpctl backup create` now, and check spec.backup."));
+            .Select(message => Finding.Warning(message, "Run `cpctl backup create` now, and check spec.backup."));
 
     /// <summary>Infers from etcd's count of snapshots served whether any tool takes backups, because kubeadm records no backups.</summary>
-    private static IEnumerable<CheckFinding> Snapshots(EtcdClusterView view, DoctorObservations facts)
+    private static IEnumerable<Finding> Snapshots(ClusterView view, DoctorObservations facts)
     {
         var members = (
             from metrics in facts.Etcd.Metrics.Values
@@ -101,7 +101,7 @@ internal static class DataProtectionRules
         }
 
         var (sent, days) = (members.Sum(member => member.Sent), members.Max(member => member.Days));
-        yield return CheckFinding.Warning(
+        yield return Finding.Warning(
             $"there is no sign of regular backups: etcd's members have sent {(sent == 1 ? "1 snapshot" : $"{sent} snapshots")} "
                 + $"since they started, {(days < 2 ? "less than two" : $"up to {days:0}")} days ago",
             "Schedule `cpctl backup create`, and keep the bundles on another machine. "

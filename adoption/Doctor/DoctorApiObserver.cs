@@ -58,7 +58,7 @@ internal sealed class DoctorApiObserver(DoctorLocalNode node, ObservationDeadlin
     private async Task<ReleaseVersion> ConnectAsync(CancellationToken cancellationToken)
     {
         var access = ClusterConnectionConfig.FromKubeconfig(node.Paths.AdminKubeconfig);
-        if ((node.Kubeadm is null ? LocalApiServerAccess.Url : node.Kubeadm.ApiUrl) is not { } local || access.Endpoints.Contains(local))
+        if ((node.Kubeadm is null ? LocalApi.Url : node.Kubeadm.ApiUrl) is not { } local || access.Endpoints.Contains(local))
             return await VersionAsync(access, cancellationToken);
 
         using var limit = new TimeoutToken(EndpointLimit, time, cancellationToken);

@@ -6,18 +6,13 @@ namespace Cpctl.Adoption.Doctor;
 internal static class DoctorCheckRunner
 {
     public static DoctorReport Of(DoctorObservations facts, IReadOnlyCollection<string> ignored) =>
-        Report(
-            facts.Node.Name,
-            facts.Node.Kubeadm is not null,
-            DoctorCheckCatalog.Definitions.SelectMany(check => check.Run(facts)),
-            ignored
-        );
+        Report(facts.Node.Name, facts.Node.Kubeadm is not null, DoctorChecks.Definitions.SelectMany(check => check.Run(facts)), ignored);
 
     /// <param name="ignored">The checks whose findings are downgraded to notices.</param>
-    public static DoctorReport Report(string node, bool isKubeadm, IEnumerable<CheckFinding> found, IReadOnlyCollection<string> ignored)
+    public static DoctorReport Report(string node, bool isKubeadm, IEnumerable<Finding> found, IReadOnlyCollection<string> ignored)
     {
         var findings = found
-            .Select(one => ignored.Contains(one.Check, StringComparer.Ordinal) ? one with { Severity = FindingSeverity.Notice } : one)
+            .Select(one => ignored.Contains(one.Check, StringComparer.Ordinal) ? one with { Severity = Severity.Notice } : one)
             .Distinct()
             .OrderBy(one => one.Severity);
         return new DoctorReport(node, isKubeadm ? "kubeadm" : "cpctl", [.. findings]);

@@ -21,7 +21,7 @@ internal sealed record DoctorLocalNode(NodePaths Paths, string Name, IReadOnlyLi
     public bool HasEtcdPod => Kubeadm is null or { HasExternalEtcd: false, EtcdService: null };
 
     /// <exception cref="CpctlException">Exit code 2: not run as root, or not on a control-plane node.</exception>
-    public static DoctorLocalNode Read(NodeCommandDependencies services)
+    public static DoctorLocalNode Read(NodeServices services)
     {
         var paths = services.Paths;
         if (!services.Host.IsRoot)
@@ -98,7 +98,7 @@ internal sealed record DoctorLocalNode(NodePaths Paths, string Name, IReadOnlyLi
     {
         try
         {
-            return file.Authority is { } path && CaBundleParser.Read(File.ReadAllText(path)) is { Count: > 0 } found ? found : null;
+            return file.Authority is { } path && AuthorityBundle.Read(File.ReadAllText(path)) is { Count: > 0 } found ? found : null;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or CryptographicException)
         {

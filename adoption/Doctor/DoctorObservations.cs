@@ -25,7 +25,7 @@ internal sealed record DoctorObservations
     public required EtcdFacts Etcd { get; init; }
 
     /// <summary>What was found on the machines of all nodes.</summary>
-    public IReadOnlyList<CheckFinding> Machines { get; init; } = [];
+    public IReadOnlyList<Finding> Machines { get; init; } = [];
 
     /// <summary>Returns the advice for kubeadm on a kubeadm node, and the advice for cpctl on a cpctl node.</summary>
     public string Remedy(string kubeadm, string cpctl) => Node.Kubeadm is null ? cpctl : kubeadm;
@@ -60,7 +60,7 @@ internal sealed record CpctlApiObjects(ControlPlane ControlPlane, IReadOnlyList<
 /// <summary>What etcd's members reported.</summary>
 /// <param name="Metrics">The metrics of each member that reported its status, by member id.</param>
 internal sealed record EtcdFacts(
-    ObservationResult<EtcdClusterView> View,
+    ObservationResult<ClusterView> View,
     IReadOnlyDictionary<ulong, ObservationResult<IReadOnlyDictionary<string, double>>> Metrics,
     ObservationResult<SecretEncryptionCounts> Secrets
 );
@@ -75,6 +75,5 @@ internal sealed record ObservationResult<T>(T? Value, string? Problem = null)
     where T : class
 {
     /// <summary>Runs a doctor check's rule on the value. If the value could not be read, the check is reported as skipped.</summary>
-    public IEnumerable<CheckFinding> Judge(Func<T, IEnumerable<CheckFinding>> rule) =>
-        Value is null ? [DoctorCheck.Unchecked(Problem)] : rule(Value);
+    public IEnumerable<Finding> Judge(Func<T, IEnumerable<Finding>> rule) => Value is null ? [DoctorCheck.Unchecked(Problem)] : rule(Value);
 }

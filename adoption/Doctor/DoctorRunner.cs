@@ -11,7 +11,7 @@ namespace Cpctl.Adoption.Doctor;
 /// <summary>
 /// Runs <c>cpctl doctor</c>: reads the node's files, etcd and the API in parallel, then applies the checks. Changes nothing.
 /// </summary>
-public sealed class DoctorRunner(NodeCommandDependencies services, StaleStatusCheck staleness)
+public sealed class DoctorRunner(NodeServices services, StaleStatusCheck staleness)
 {
     /// <summary>How many other machines are examined at a time.</summary>
     private const int AtOnce = 10;
@@ -28,7 +28,7 @@ public sealed class DoctorRunner(NodeCommandDependencies services, StaleStatusCh
     public bool ExaminesMachine { get; init; }
 
     /// <summary>Returns the findings of <see cref="RunOnMachineAsync"/> on the named node; null to examine no other machine.</summary>
-    public Func<KubernetesClient, string, CancellationToken, Task<IReadOnlyList<CheckFinding>>>? ExamineOther { get; init; }
+    public Func<KubernetesClient, string, CancellationToken, Task<IReadOnlyList<Finding>>>? ExamineOther { get; init; }
 
     /// <param name="ignored">The checks whose findings are downgraded to notices.</param>
     /// <exception cref="Cpctl.Api.Contract.CpctlException">Exit code 2: not run as root, or not on a control-plane node.</exception>
@@ -40,7 +40,7 @@ public sealed class DoctorRunner(NodeCommandDependencies services, StaleStatusCh
         using var etcdObserver = new EtcdObserver(node, deadline);
         var api = apiObserver.ObserveAsync();
         var etcd = etcdObserver.ObserveAsync(api);
-        var machine = ExaminesMachine ? MachineAsync(node.Name, node.Kubeadm, deadline) : Task.FromResult<IReadOnlyList<CheckFinding>>([]);
+        var machine = ExaminesMachine ? MachineAsync(node.Name, node.Kubeadm, deadline) : Task.FromResult<IReadOnlyList<Finding>>([]);
         var facts = new DoctorObservations
         {
             Now = now,
@@ -52,7 +52,7 @@ public sealed class DoctorRunner(NodeCommandDependencies services, StaleStatusCh
         };
         var others = ExamineOther is null ? [] : facts.Api.Nodes.Value ?? [];
         string[] names = [.. others.Select(one => one.Metadata.Name!).Where(name => name != node.Name)];
-        CheckFinding[] machines = [.. await machine, .. await OtherMachinesAsync(apiObserver.Client, names, cancellationToken)];
+        Finding[] machines = [.. await machine, .. await OtherMachinesAsync(apiObserver.Client, names, cancellationToken)];
         return DoctorCheckRunner.Of(facts with { Machines = machines }, ignored);
     }
 
@@ -72,19 +72,15 @@ public sealed class DoctorRunner(NodeCommandDependencies services, StaleStatusCh
         return DoctorCheckRunner.Report(name, own is null, await MachineAsync(name, kubeadm, deadline), ignored);
     }
 
-    private async Task<IReadOnlyList<CheckFinding>> MachineAsync(string name, KubeadmNode? kubeadm, ObservationDeadline deadline) =>
+    private async Task<IReadOnlyList<Finding>> MachineAsync(string name, KubeadmNode? kubeadm, ObservationDeadline deadline) =>
         MachineRules.Of(name, await deadline.ObserveAsync(name, token => new MachineObserver(services, kubeadm).ObserveAsync(name, token)));
 
-    private async Task<IEnumerable<CheckFinding>> OtherMachinesAsync(
-        KubernetesClient api,
-        string[] names,
-        CancellationToken cancellationToken
-    )
+    private async Task<IEnumerable<Finding>> OtherMachinesAsync(KubernetesClient api, string[] names, CancellationToken cancellationToken)
     {
         // Await each node's check even after the deadline or Ctrl+C, so that the check can delete its pod.
         using var limit = new TimeoutToken(MachineLimit, services.Time, cancellationToken);
         using var unlimited = new ObservationDeadline(Timeout.InfiniteTimeSpan, services.Time, CancellationToken.None);
-        var reports = new ObservationResult<IReadOnlyList<CheckFinding>>[names.Length];
+        var reports = new ObservationResult<IReadOnlyList<Finding>>[names.Length];
         await Parallel.ForAsync(
             0,
             names.Length,

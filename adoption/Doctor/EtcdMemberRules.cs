@@ -22,7 +22,7 @@ internal static class EtcdMemberRules
     public static DoctorCheck EtcdAlarms { get; } =
         new("etcd-alarms", "NOSPACE and CORRUPT", facts => facts.Etcd.View.Judge(view => Alarms(view, facts)));
 
-    private static IEnumerable<CheckFinding> Health(EtcdClusterView view, DoctorObservations facts)
+    private static IEnumerable<Finding> Health(ClusterView view, DoctorObservations facts)
     {
         var remedy = facts.Remedy(
             "Check that the member's machine is up, and read etcd's log there: "
@@ -32,19 +32,19 @@ internal static class EtcdMemberRules
         if (!view.IsLinearizable)
         {
             var what = view.Members.Count == 0 ? "no etcd member answers" : "etcd serves no reads through a quorum";
-            yield return CheckFinding.Error($"{what}: {view.Problem}", remedy);
+            yield return Finding.Error($"{what}: {view.Problem}", remedy);
         }
 
         foreach (var member in view.Members)
         {
             foreach (var message in Problems(view with { Members = [member], Alarms = [] }, ConditionReasons.EtcdMemberUnhealthy))
-                yield return CheckFinding.Error($"{message}: {member.Problem}", remedy);
+                yield return Finding.Error($"{message}: {member.Problem}", remedy);
         }
 
         foreach (var learner in view.Learners)
         {
-            var id = EtcdIdFormatter.ToText(learner.Id);
-            yield return CheckFinding.Warning(
+            var id = MemberId.ToText(learner.Id);
+            yield return Finding.Warning(
                 $"etcd's learner {learner.Info.Display} has no vote, and keeps other nodes from joining",
                 facts.Remedy(
                     $"Unless a node is joining now, run `etcdctl member promote {id}`, or `etcdctl member remove {id}` if the join failed.",
@@ -54,7 +54,7 @@ internal static class EtcdMemberRules
         }
     }
 
-    private static IEnumerable<CheckFinding> AgainstNodes(EtcdClusterView view, DoctorObservations facts)
+    private static IEnumerable<Finding> AgainstNodes(ClusterView view, DoctorObservations facts)
     {
         if (!facts.Node.HasEtcdPod || view.Members.Count == 0)
             return [];
@@ -63,8 +63,8 @@ internal static class EtcdMemberRules
             [
                 .. from member in view.Members
                 where !nodes.Any(node => Hosts(node, member))
-                let id = EtcdIdFormatter.ToText(member.Id)
-                select CheckFinding.Warning(
+                let id = MemberId.ToText(member.Id)
+                select Finding.Warning(
                     $"etcd member {member.Info.Display} at {string.Join(", ", member.Info.PeerUrls)} belongs to no Node",
                     facts.Remedy(
                         $"If its machine is gone for good, run `etcdctl member remove {id}`. Otherwise restart its kubelet.",
@@ -73,7 +73,7 @@ internal static class EtcdMemberRules
                 ),
                 .. from node in nodes
                 where NodeLabels.IsControlPlane(node.Metadata.Labels) && !view.Members.Any(member => Hosts(node, member))
-                select CheckFinding.Warning(
+                select Finding.Warning(
                     $"the control-plane Node {node.Metadata.Name} has no etcd member",
                     facts.Remedy(
                         "Run `kubeadm reset` and `kubeadm join --control-plane` on it, or `kubectl delete node` if it is gone for good.",
@@ -93,14 +93,14 @@ internal static class EtcdMemberRules
             Uri.TryCreate(peer, UriKind.Absolute, out var url) && node.Status?.Addresses.Any(own => own.Address == url.IdnHost) == true
         );
 
-    private static IEnumerable<CheckFinding> Alarms(EtcdClusterView view, DoctorObservations facts)
+    private static IEnumerable<Finding> Alarms(ClusterView view, DoctorObservations facts)
     {
         if (view.Members.All(member => member.Status is null))
             return [DoctorCheck.Unchecked("no etcd member answers")];
 
         return from alarm in view.Alarms.Count > 0 ? view.Alarms : AlarmsInStatus(view)
             from message in Problems(view with { Members = [], Alarms = [alarm] }, ConditionReasons.EtcdAlarm)
-            select CheckFinding.Error(
+            select Finding.Error(
                 $"{message}, so etcd refuses writes",
                 alarm.Kind == EtcdAlarmKind.NoSpace
                     ? facts.Remedy(
@@ -117,7 +117,7 @@ internal static class EtcdMemberRules
     }
 
     /// <summary>Parses etcd's alarms from each member's status ("memberID:N alarm:KIND"), because listing alarms needs a quorum.</summary>
-    private static IEnumerable<EtcdAlarm> AlarmsInStatus(EtcdClusterView view) =>
+    private static IEnumerable<EtcdAlarm> AlarmsInStatus(ClusterView view) =>
         from member in view.Members
         from error in member.Status?.Errors ?? []
         let words = error.Split([' ', ':'], StringSplitOptions.RemoveEmptyEntries)
@@ -128,7 +128,7 @@ internal static class EtcdMemberRules
         );
 
     /// <summary>Returns the messages of the etcd problems with the given reason code, as <c>cpctl status</c> shows them.</summary>
-    private static IEnumerable<string> Problems(EtcdClusterView view, string reason) =>
+    private static IEnumerable<string> Problems(ClusterView view, string reason) =>
         EtcdProblemRules
             .Problems(EtcdClusterStatusBuilder.Of(view, [], knownEpoch: null), nodes: null)
             .Where(problem => problem.Reason == reason)

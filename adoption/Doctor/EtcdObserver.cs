@@ -53,14 +53,14 @@ internal sealed class EtcdObserver(DoctorLocalNode node, ObservationDeadline dea
 
     public void Dispose() => _pool.Dispose();
 
-    private Task<ObservationResult<EtcdClusterView>> ViewAsync(IReadOnlyCollection<string> endpoints) =>
-        deadline.ObserveAsync("etcd", token => new EtcdClusterObserver(_pool).ObserveAsync(endpoints, token));
+    private Task<ObservationResult<ClusterView>> ViewAsync(IReadOnlyCollection<string> endpoints) =>
+        deadline.ObserveAsync("etcd", token => new ClusterObserver(_pool).ObserveAsync(endpoints, token));
 
     private async Task<(ulong, ObservationResult<IReadOnlyDictionary<string, double>>)> MetricsAsync(ObservedMember member) =>
         (
             member.Id,
             await deadline.ObserveAsync($"the metrics of etcd member {member.Info.Display}", token =>
-                _pool.At(member.Info.ClientUrl!).MetricsAsync([Quota, Started, Snapshots, .. MemberLatencyCalculator.Prefixes], token)
+                _pool.At(member.Info.ClientUrl!).MetricsAsync([Quota, Started, Snapshots, .. LatencyMeter.Prefixes], token)
             )
         );
 

@@ -10,7 +10,7 @@ namespace Cpctl.Adoption.Doctor;
 /// <summary>Checks each etcd member's database, disk and version, with the same limits as the operator and preflight. Pure.</summary>
 internal static class EtcdStorageRules
 {
-    private static readonly MaintenanceThresholds Defaults = MaintenanceThresholds.Of(new EtcdSpec());
+    private static readonly MaintenanceRules Defaults = MaintenanceRules.Of(new EtcdSpec());
 
     public static DoctorCheck EtcdSize { get; } = new("etcd-size", "A database above 90 % of its quota", facts => EachMember(facts, Size));
 
@@ -23,9 +23,9 @@ internal static class EtcdStorageRules
     public static DoctorCheck EtcdRelease { get; } =
         new("etcd-release", "A release with a known fault", facts => EachMember(facts, Release));
 
-    private static IEnumerable<CheckFinding> EachMember(
+    private static IEnumerable<Finding> EachMember(
         DoctorObservations facts,
-        Func<ObservedMember, DoctorObservations, IEnumerable<CheckFinding>> rule
+        Func<ObservedMember, DoctorObservations, IEnumerable<Finding>> rule
     ) =>
         facts.Etcd.View.Judge(view =>
             view.Members.Count == 0
@@ -37,7 +37,7 @@ internal static class EtcdStorageRules
                 )
         );
 
-    private static IEnumerable<CheckFinding> Size(ObservedMember member, DoctorObservations facts)
+    private static IEnumerable<Finding> Size(ObservedMember member, DoctorObservations facts)
     {
         var metrics = facts.Etcd.Metrics[member.Id];
         if (metrics.Value is null || !metrics.Value.TryGetValue(EtcdObserver.Quota, out var quota))
@@ -46,7 +46,7 @@ internal static class EtcdStorageRules
         }
         else if (quota > 0 && !(Defaults with { QuotaBytes = (long)quota }).HasRoom(member))
         {
-            yield return CheckFinding.Error(
+            yield return Finding.Error(
                 $"the database of etcd member {member.Info.Display} has {Megabytes(member.Status!.DbSize)}, of which "
                     + $"{Megabytes(member.Status.DbSizeInUse)} are in use; writes stop at its quota of {Megabytes((long)quota)}",
                 facts.Remedy(
@@ -57,29 +57,29 @@ internal static class EtcdStorageRules
         }
     }
 
-    private static IEnumerable<CheckFinding> Fragmentation(ObservedMember member, DoctorObservations facts)
+    private static IEnumerable<Finding> Fragmentation(ObservedMember member, DoctorObservations facts)
     {
         if (Defaults.IsFragmented(member))
         {
-            yield return CheckFinding.Warning(
-                $"{DefragmentationPlanner.Percent(member)} % of the {Megabytes(member.Status!.DbSize)} "
+            yield return Finding.Warning(
+                $"{Defragmentation.Percent(member)} % of the {Megabytes(member.Status!.DbSize)} "
                     + $"of etcd member {member.Info.Display} are unused",
                 facts.Remedy("Run `etcdctl defrag` on the member's node; the member pauses meanwhile.", "Run `cpctl etcd defrag`.")
             );
         }
     }
 
-    private static IEnumerable<CheckFinding> Disk(ObservedMember member, DoctorObservations facts)
+    private static IEnumerable<Finding> Disk(ObservedMember member, DoctorObservations facts)
     {
         var metrics = facts.Etcd.Metrics[member.Id];
-        if (metrics.Value is null || MemberLatencyCalculator.DiskMillisecondsSinceStart(metrics.Value) is not { } mean)
+        if (metrics.Value is null || LatencyMeter.DiskMillisecondsSinceStart(metrics.Value) is not { } mean)
         {
             yield return DoctorCheck.Unchecked(metrics.Problem ?? $"etcd member {member.Info.Display} reports no disk syncs");
         }
         else if (mean > FsyncCheck.Advised.TotalMilliseconds)
         {
             yield return new(
-                mean >= MemberLatencyCalculator.SlowMilliseconds ? FindingSeverity.Warning : FindingSeverity.Notice,
+                mean >= LatencyMeter.SlowMilliseconds ? Severity.Warning : Severity.Notice,
                 null,
                 $"etcd member {member.Info.Display} has needed {mean} ms for a disk sync on average since it started; "
                     + $"etcd recommends less than {FsyncCheck.Advised.TotalMilliseconds:0} ms",
@@ -88,13 +88,13 @@ internal static class EtcdStorageRules
         }
     }
 
-    private static IEnumerable<CheckFinding> Release(ObservedMember member, DoctorObservations facts) =>
+    private static IEnumerable<Finding> Release(ObservedMember member, DoctorObservations facts) =>
         ReleaseVersion.TryParse(member.Status!.Version) is not { } version
             ? [DoctorCheck.Unchecked($"\"{member.Status.Version}\" is not a release of etcd")]
             : EtcdVersionTable
                 .KnownProblems(version)
-                .Select(problem => new CheckFinding(
-                    problem.MustRefuse ? FindingSeverity.Error : FindingSeverity.Warning,
+                .Select(problem => new Finding(
+                    problem.MustRefuse ? Severity.Error : Severity.Warning,
                     null,
                     $"etcd {version} is in use: {problem.Text}",
                     facts.Remedy(

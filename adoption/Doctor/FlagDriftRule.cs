@@ -30,14 +30,14 @@ internal static partial class FlagDriftRule
             Run
         );
 
-    private static IEnumerable<CheckFinding> Run(DoctorObservations facts) =>
+    private static IEnumerable<Finding> Run(DoctorObservations facts) =>
         facts.Api.Pods.Judge(all =>
             from pod in all.OrderBy(pod => pod.Node, StringComparer.Ordinal)
             group pod by pod.Component into pods
             where pods.Any(pod => pod.Node != pods.First().Node)
             from flag in pods.SelectMany(pod => pod.Flags.Select(given => given.Key)).Except(OfOneNode, StringComparer.Ordinal)
             where Differ(pods.Select(pod => Value(pod, flag))) && Differ(pods.Select(pod => Comparable(pod, flag)))
-            select CheckFinding.Warning(
+            select Finding.Warning(
                 $"--{flag} of {pods.Key} differs between nodes: {Values(pods, flag)}",
                 facts.Remedy(
                     "Make the manifests agree, one node at a time. Put the value into extraArgs in the ConfigMap kubeadm-config, "
@@ -68,9 +68,9 @@ internal static partial class FlagDriftRule
             from pod in pods
             group pod.Node by Value(pod, flag) into nodes
             let shown = nodes.Key is null ? "not set"
-            : SensitiveValueRedactor.Is(flag, nodes.Key) ? SensitiveValueRedactor.Hidden
+            : SensitiveValues.Is(flag, nodes.Key) ? SensitiveValues.Hidden
             : $"\"{nodes.Key}\""
-            select $"{shown} on {NameListFormatter.Of(nodes)}"
+            select $"{shown} on {NameList.Of(nodes)}"
         );
 
     [GeneratedRegex(@"(?<=^/var/lib/cpctl/config/[a-z-]+)-r[0-9]+/", RegexOptions.ExplicitCapture, RegexTimeout.Milliseconds)]

@@ -12,14 +12,14 @@ namespace Cpctl.Adoption.Doctor;
 
 /// <summary>Reads the state of this machine, which may be a worker: its kubelet, its addresses, and preflight's findings.</summary>
 /// <param name="kubeadm">Null on a cpctl node.</param>
-internal sealed class MachineObserver(NodeCommandDependencies services, KubeadmNode? kubeadm)
+internal sealed class MachineObserver(NodeServices services, KubeadmNode? kubeadm)
 {
     private const int KubeletPort = 10250;
 
     public async Task<MachineFacts> ObserveAsync(string name, CancellationToken cancellationToken)
     {
         var (host, own) = (services.Host, NodeIdentity.TryLoad(services.Paths));
-        var kubelet = kubeadm?.Kubelet ?? RunningKubeletSettings.TryRead(services.Paths, host);
+        var kubelet = kubeadm?.Kubelet ?? RunningKubelet.TryRead(services.Paths, host);
         string?[] configured =
         [
             own?.Addresses,
@@ -42,7 +42,7 @@ internal sealed class MachineObserver(NodeCommandDependencies services, KubeadmN
             // Take the version from the API server's image, so that the runtime check need not run the slow `kubelet --version`.
             KubernetesVersion = StaticPodManifestFile.PodOf(StaticPodManifestFile.ReadAll(services.Paths), ComponentNames.ApiServer)
                 is { } server
-                ? ImageTagParser.Version(server.Image)?.ToString()
+                ? ImageTag.Version(server.Image)?.ToString()
                 : null,
             Spec = new ControlPlaneSpec { Kubelet = new KubeletSpec { Configuration = kubelet?.Configuration } },
             KubeletFailsOnSwap = kubelet?.Configuration?["failSwapOn"]?.ToString() != "false",
@@ -65,7 +65,7 @@ internal sealed class MachineObserver(NodeCommandDependencies services, KubeadmN
         var (host, processes) = (services.Host, services.Host.FindProcesses("kubelet"));
         if (processes.Count > 0 && host.ListeningPorts().Any(port => port.Port == KubeletPort || processes.Any(port.IsOwnedBy)))
             return null;
-        var exit = await new SystemdJournalReader(host, KubeletSystemdUnits.Kubelet).LastExitAsync(cancellationToken);
+        var exit = await new UnitJournal(host, KubeletUnits.Kubelet).LastExitAsync(cancellationToken);
         return exit is null ? "the kubelet does not run" : $"the kubelet does not run; it last failed with: {exit}";
     }
 

@@ -21,7 +21,7 @@ internal static class MachineRules
     public static DoctorCheck Host { get; } =
         Collecting("host", "What [preflight](preflight.md) finds in each node's runtime, kernel, swap, clock, disk and resolver");
 
-    public static IReadOnlyList<CheckFinding> Of(string node, ObservationResult<MachineFacts> observed) =>
+    public static IReadOnlyList<Finding> Of(string node, ObservationResult<MachineFacts> observed) =>
         observed.Value is not { } machine
             ? Host.Named([DoctorCheck.Unchecked(observed.Problem)])
             :
@@ -30,7 +30,7 @@ internal static class MachineRules
                     machine.KubeletProblem is { } problem
                         ?
                         [
-                            CheckFinding.Error(
+                            Finding.Error(
                                 $"{node}: {problem}",
                                 "Correct this first: no pod starts without it. Read `journalctl -u kubelet`, "
                                     + "then run `systemctl restart kubelet`."
@@ -41,7 +41,7 @@ internal static class MachineRules
                 ),
                 .. Address.Named(
                     machine.LostAddresses.Select(address =>
-                        CheckFinding.Error(
+                        Finding.Error(
                             $"{node} is configured for the address {address}, which the machine does not have",
                             "Give the machine this address again, as a static one. Or remove the node, and join it with its new address."
                         )
@@ -53,7 +53,7 @@ internal static class MachineRules
                         || (finding.IsError && machine.KubeletProblem is not null)
                     select finding with
                     {
-                        Severity = isFault ? finding.Severity : FindingSeverity.Notice,
+                        Severity = isFault ? finding.Severity : Severity.Notice,
                         What = $"{node}: {finding.What}",
                     }
                 ),
@@ -63,9 +63,7 @@ internal static class MachineRules
     /// Collects other nodes' findings without their remedies, because a node must not control commands that users paste. A skipped check is
     /// only a notice: a healthy node may have no cpctl image or an older one, and monitoring jobs rely on doctor's exit code.
     /// </summary>
-    public static IEnumerable<CheckFinding> OfOthers(
-        IReadOnlyList<(string Node, ObservationResult<IReadOnlyList<CheckFinding>> Report)> others
-    )
+    public static IEnumerable<Finding> OfOthers(IReadOnlyList<(string Node, ObservationResult<IReadOnlyList<Finding>> Report)> others)
     {
         foreach (var (node, report) in others)
         {
@@ -73,7 +71,7 @@ internal static class MachineRules
             {
                 yield return finding with
                 {
-                    Severity = finding.Severity == FindingSeverity.Unchecked ? FindingSeverity.Notice : finding.Severity,
+                    Severity = finding.Severity == Severity.Unchecked ? Severity.Notice : finding.Severity,
                     What = finding.What.StartsWith(node, StringComparison.Ordinal) ? finding.What : $"{node}: {finding.What}",
                     Remedy = "`cpctl doctor --machine --node NAME` shows the remedy.",
                 };
@@ -82,9 +80,9 @@ internal static class MachineRules
 
         if (others.Where(one => one.Report.Value is null).ToList() is [var first, ..] silent)
         {
-            var what = $"not examined: {NameListFormatter.Of(silent.Select(one => one.Node))} ({first.Report.Problem})";
+            var what = $"not examined: {NameList.Of(silent.Select(one => one.Node))} ({first.Report.Problem})";
             const string Remedy = "Run `cpctl doctor --machine` there. With --local, doctor does not try other machines.";
-            yield return new(FindingSeverity.Notice, null, what, Remedy) { Check = Host.Name };
+            yield return new(Severity.Notice, null, what, Remedy) { Check = Host.Name };
         }
     }
 
@@ -99,4 +97,4 @@ internal static class MachineRules
 
 /// <param name="KubeletProblem">Null while the kubelet runs.</param>
 /// <param name="LostAddresses">The addresses that the node's programs are configured to use, and that no interface has.</param>
-internal sealed record MachineFacts(string? KubeletProblem, IReadOnlyList<IPAddress> LostAddresses, IReadOnlyList<CheckFinding> Preflight);
+internal sealed record MachineFacts(string? KubeletProblem, IReadOnlyList<IPAddress> LostAddresses, IReadOnlyList<Finding> Preflight);

@@ -21,13 +21,13 @@ internal static class VersionCompatibilityRules
             facts.Api.RemovedApis.Judge(uses => uses.Select(use => Removed(use, facts.Api.Version.Value!)))
         );
 
-    private static IEnumerable<CheckFinding> Components(IReadOnlyList<ComponentPod> pods, DoctorObservations facts)
+    private static IEnumerable<Finding> Components(IReadOnlyList<ComponentPod> pods, DoctorObservations facts)
     {
-        foreach (var pod in pods.Where(pod => pod.Component != ComponentNames.Etcd && ImageTagParser.Version(pod.Image) is null))
+        foreach (var pod in pods.Where(pod => pod.Component != ComponentNames.Etcd && ImageTag.Version(pod.Image) is null))
             yield return DoctorCheck.Unchecked($"the image {pod.Image} names no version");
 
         var kubernetes = pods.Where(pod => pod.Component != ComponentNames.Etcd)
-            .Select(pod => (Version: ImageTagParser.Version(pod.Image), Place: $"{pod.Component} on {pod.Node}"));
+            .Select(pod => (Version: ImageTag.Version(pod.Image), Place: $"{pod.Component} on {pod.Node}"));
         var etcd = (facts.Etcd.View.Value?.Members ?? []).Select(member =>
             (Version: ReleaseVersion.TryParse(member.Status?.Version), Place: $"etcd member {member.Info.Display}")
         );
@@ -39,10 +39,10 @@ internal static class VersionCompatibilityRules
 
             // The skew policies of Kubernetes and of etcd allow one minor version while an upgrade is under way.
             yield return new(
-                versions[^1].Key.Minor - versions[0].Key.Minor > 1 ? FindingSeverity.Error : FindingSeverity.Warning,
+                versions[^1].Key.Minor - versions[0].Key.Minor > 1 ? Severity.Error : Severity.Warning,
                 null,
                 "versions differ: "
-                    + string.Join("; ", versions.Select(one => $"{one.Key} in {NameListFormatter.Of(one.Select(part => part.Place))}")),
+                    + string.Join("; ", versions.Select(one => $"{one.Key} in {NameList.Of(one.Select(part => part.Place))}")),
                 facts.Remedy(
                     "Finish the upgrade: run `kubeadm upgrade node` on the nodes with the older version.",
                     "`cpctl rollout status` shows whether the upgrade is under way, paused or has failed."
@@ -51,29 +51,27 @@ internal static class VersionCompatibilityRules
         }
     }
 
-    private static IEnumerable<CheckFinding> Kubelets(IReadOnlyList<KubeNode> nodes, DoctorObservations facts)
+    private static IEnumerable<Finding> Kubelets(IReadOnlyList<KubeNode> nodes, DoctorObservations facts)
     {
         ReleaseVersion[] servers =
         [
             .. (facts.Api.Pods.Value ?? [])
                 .Where(pod => pod.Component == ComponentNames.ApiServer)
-                .Select(pod =>
-                    ReleaseVersion.TryParse($"{pod.Flags["emulated-version"].LastOrDefault()}.0") ?? ImageTagParser.Version(pod.Image)
-                )
+                .Select(pod => ReleaseVersion.TryParse($"{pod.Flags["emulated-version"].LastOrDefault()}.0") ?? ImageTag.Version(pod.Image))
                 .Append(facts.Api.Version.Value)
                 .OfType<ReleaseVersion>()
                 .Order(),
         ];
         foreach (var same in nodes.GroupBy(node => ReleaseVersion.TryParse(node.Status?.NodeInfo?.KubeletVersion)))
         {
-            var names = NameListFormatter.Of(same.Select(node => node.Metadata.Name));
+            var names = NameList.Of(same.Select(node => node.Metadata.Name));
             if (same.Key is not { } kubelet)
             {
                 yield return DoctorCheck.Unchecked($"no version is known of the kubelet on {names}");
             }
             else if ((KubeletSkew.TooNew(kubelet, servers[0]) ?? KubeletSkew.TooOld(kubelet, servers[^1])) is { } problem)
             {
-                yield return CheckFinding.Warning(
+                yield return Finding.Warning(
                     $"{names}: {problem}",
                     facts.Remedy(
                         $"Drain the node, install a kubelet of v1.{servers[0].Minor}, and run `kubeadm upgrade node`.",
@@ -84,11 +82,11 @@ internal static class VersionCompatibilityRules
         }
     }
 
-    private static CheckFinding Removed(RemovedApiUsage use, ReleaseVersion server)
+    private static Finding Removed(RemovedApiUsage use, ReleaseVersion server)
     {
         var finding = UpgradeFindings.Api(use);
         return new(
-            use.Api.RemovedIn <= server.Minor + 1 ? FindingSeverity.Warning : FindingSeverity.Notice,
+            use.Api.RemovedIn <= server.Minor + 1 ? Severity.Warning : Severity.Notice,
             null,
             $"{finding.About}: {finding.What}",
             RemovedApiTable.All.Contains(use.Api)

@@ -27,7 +27,7 @@ public sealed class ClusterEjection(BackupOpenDependencies access, IUserDialog d
 {
     private const string Refusal = "the cluster can't be ejected";
 
-    private readonly NodeCommandDependencies _services = access.Services;
+    private readonly NodeServices _services = access.Services;
     private string? _bundle;
 
     /// <returns>The closing message, or the plan of a dry run.</returns>
@@ -36,7 +36,7 @@ public sealed class ClusterEjection(BackupOpenDependencies access, IUserDialog d
         ApiErrorTranslator.ExplainAsync(async () =>
         {
             using var cluster = await ClusterAdminAccess.OpenAsync(_services, [], cancellationToken);
-            var stored = await AdoptionProgress.TryReadAsync(cluster, cancellationToken);
+            var stored = await AdoptionRecord.TryReadAsync(cluster, cancellationToken);
             var isResumed = stored?.Kind == AdoptionOperation.Ejection;
             if (!isResumed && await cluster.Api.DefinedAtAsync(ResourceTypes.ControlPlanes, cancellationToken) is null)
                 return "cpctl does not manage this cluster. Nothing to do.\n";
@@ -44,7 +44,7 @@ public sealed class ClusterEjection(BackupOpenDependencies access, IUserDialog d
             var record = isResumed ? stored! : await PlanAsync(cluster, stored, cancellationToken);
             var tasks = new NodeTaskRunner(_services, cluster);
             if (dryRun)
-                return $"{await TextAsync()}\n{YamlJsonConverter.Write(record.Kubeadm!.Cluster)}";
+                return $"{await TextAsync()}\n{Yaml.Write(record.Kubeadm!.Cluster)}";
             if (!isResumed && !isConfirmed)
                 dialog.Confirm(await TextAsync());
 
@@ -81,7 +81,7 @@ public sealed class ClusterEjection(BackupOpenDependencies access, IUserDialog d
     internal static IEnumerable<string> Refusals(
         ControlPlane controlPlane,
         IReadOnlyList<ControlPlaneNode> nodes,
-        EtcdClusterView view,
+        ClusterView view,
         TemporaryQuotaState? room = null
     )
     {
@@ -111,20 +111,16 @@ public sealed class ClusterEjection(BackupOpenDependencies access, IUserDialog d
             .Where(node => node.Spec.Role == NodeRoles.ControlPlane && node.Status?.CurrentRevision != status?.LatestRevision)
             .Select(node => node.Metadata.Name);
         if (behind.Any())
-            yield return $"revision {status?.LatestRevision} does not run on {NameListFormatter.Of(behind)}: see `cpctl rollout status`";
+            yield return $"revision {status?.LatestRevision} does not run on {NameList.Of(behind)}: see `cpctl rollout status`";
     }
 
-    private static string Text(AdoptionProgress record) =>
+    private static string Text(AdoptionRecord record) =>
         "These end, because kubeadm can't express them or does not do them:\n"
         + string.Concat(record.Kubeadm!.LeftOut.Select(line => $"  {line}\n"))
-        + $"{NameListFormatter.Of(record.Changed.Select(node => node.Name))} get kubeadm's files, workers in batches. "
+        + $"{NameList.Of(record.Changed.Select(node => node.Name))} get kubeadm's files, workers in batches. "
         + $"cpctl's objects are deleted, with NodePools and everything in namespace {WellKnownNames.SystemNamespace}.\n";
 
-    private async Task<AdoptionProgress> PlanAsync(
-        ClusterAdminAccess cluster,
-        AdoptionProgress? stored,
-        CancellationToken cancellationToken
-    )
+    private async Task<AdoptionRecord> PlanAsync(ClusterAdminAccess cluster, AdoptionRecord? stored, CancellationToken cancellationToken)
     {
         var (api, paths) = (cluster.Api, _services.Paths);
         var controlPlane = await api.GetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
@@ -149,7 +145,7 @@ public sealed class ClusterEjection(BackupOpenDependencies access, IUserDialog d
 
         var fields = await cluster.LiveSpecAsync(cancellationToken);
         var earlier = await api.TryGetAsync(ResourceTypes.ConfigMaps, "kube-system", "kubeadm-config", cancellationToken);
-        var keys = ClusterKeySet.TryLoad(paths)?.Encryption
+        var keys = SignerSet.TryLoad(paths)?.Encryption
             ?? throw new CpctlException(
                 ExitCode.BadInput,
                 Refusal,
@@ -183,7 +179,7 @@ public sealed class ClusterEjection(BackupOpenDependencies access, IUserDialog d
     private async Task PrepareAsync(
         ClusterAdminAccess cluster,
         NodeTaskRunner tasks,
-        AdoptionProgress record,
+        AdoptionRecord record,
         IPhaseProgress progress,
         CancellationToken cancellationToken
     )
@@ -232,7 +228,7 @@ public sealed class ClusterEjection(BackupOpenDependencies access, IUserDialog d
     /// <returns>A message if kube-proxy on some node still reaches the API through cpctl's agent; otherwise null.</returns>
     private static async Task<string?> KubeProxyAsync(
         ClusterAdminAccess cluster,
-        AdoptionProgress record,
+        AdoptionRecord record,
         CancellationToken cancellationToken
     )
     {

@@ -68,8 +68,8 @@ internal sealed class KubeadmConfigTranslator(ControlPlaneSpec spec, IReadOnlyLi
     {
         var etcd = Component(ComponentNames.Etcd, spec.Etcd);
         (etcd["imageRepository"], etcd["imageTag"]) = (
-            ImageTagParser.Repository(ComponentImages.Etcd(spec))[..^"/etcd".Length],
-            ImageTagParser.Of(ComponentImages.Etcd(spec)) ?? spec.EtcdVersion
+            ImageTag.Repository(Images.Etcd(spec))[..^"/etcd".Length],
+            ImageTag.Of(Images.Etcd(spec)) ?? spec.EtcdVersion
         );
         var server = Component(ComponentNames.ApiServer, spec.ApiServer);
         server["certSANs"] = new JsonArray([.. spec.CertSANs.Select(name => (JsonNode)name)]);
@@ -124,7 +124,7 @@ internal sealed class KubeadmConfigTranslator(ControlPlaneSpec spec, IReadOnlyLi
         var pod = StaticPodManifestFile.PodOf(manifests, name) ?? throw new InvalidDataException($"this node has no manifest of {name}");
         if (
             name == ComponentNames.Etcd
-                ? !ImageTagParser.Repository(pod.Image).EndsWith("/etcd", StringComparison.Ordinal)
+                ? !ImageTag.Repository(pod.Image).EndsWith("/etcd", StringComparison.Ordinal)
                 : pod.Image.Split('@')[0] != $"{spec.ImageRepository}/{name}:{spec.Version}"
         )
         {

@@ -35,7 +35,7 @@ internal static class KubeadmObjectCreator
         CancellationToken cancellationToken
     )
     {
-        var binding = YamlJsonConverter.Read(Administrators)!.AsObject();
+        var binding = Yaml.Read(Administrators)!.AsObject();
         var type = ResourceTypes.Any("rbac.authorization.k8s.io", "v1", "clusterrolebindings", false);
         if (await cluster.Api.TryGetAsync(type, null, $"{binding["metadata"]!["name"]}", cancellationToken) is null)
             await cluster.ApplyAsync(binding, cancellationToken);
@@ -51,7 +51,7 @@ internal static class KubeadmObjectCreator
     /// Runs kubeadm to upload its configuration and create the roles for upgrades and joins. That works only on a node with kubeadm's
     /// files.
     /// </summary>
-    public static async Task UploadAsync(NodeCommandDependencies services, AdoptionProgress record, CancellationToken cancellationToken)
+    public static async Task UploadAsync(NodeServices services, AdoptionRecord record, CancellationToken cancellationToken)
     {
         var (spec, node) = (record.ReadSpec(), KubeadmNode.Read(services.Paths, services.Host));
         var kubelet = RevisionRenderer

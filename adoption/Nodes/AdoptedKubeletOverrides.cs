@@ -61,7 +61,7 @@ internal sealed record AdoptedKubeletOverrides(JsonObject Pool, IReadOnlyList<st
         {
             (JsonObject whole, JsonObject part) when JsonNode.DeepEquals(SpecPatch.Merge(whole, part), whole) => part,
             ({ } value, _) => value,
-            _ when running is null || KubeletSettingsTranslator.IsOfOneNode(name, shared) => null,
+            _ when running is null || KubeletSettings.IsOfOneNode(name, shared) => null,
 
             // /configz omits the fields that are false or zero.
             _ => shared?.GetValueKind() switch

@@ -28,7 +28,7 @@ internal sealed class EtcdDataDirectoryAdopter(NodePaths node)
     private readonly NodePaths _tree = new(node.KubeadmFilesDirectory);
 
     /// <summary>The directory that cpctl's pods mount.</summary>
-    private string Standard => RealPathResolver.Real(node.EtcdDataDirectory);
+    private string Standard => FileLocation.Real(node.EtcdDataDirectory);
 
     private string OwnMember => Path.Combine(Standard, Member);
 
@@ -37,21 +37,21 @@ internal sealed class EtcdDataDirectoryAdopter(NodePaths node)
     /// <summary>Returns why cpctl's etcd can't use this data directory; null if it can.</summary>
     public string? Obstacle(string directory)
     {
-        var data = RealPathResolver.Real(directory);
-        if (Folders.Select(name => Path.Combine(data, name)).FirstOrDefault(RealPathResolver.IsLink) is { } link)
+        var data = FileLocation.Real(directory);
+        if (Folders.Select(name => Path.Combine(data, name)).FirstOrDefault(FileLocation.IsLink) is { } link)
             return $"{link} is a link, which etcd's pod can't follow: replace it by a bind mount";
         if (data == Standard)
             return null;
         if (IsNested(data))
         {
-            return Path.GetDirectoryName(data) != Standard || RealPathResolver.IsOwnFileSystem(data) || Path.Exists(OwnMember)
+            return Path.GetDirectoryName(data) != Standard || FileLocation.IsOwnFileSystem(data) || Path.Exists(OwnMember)
                 ? $"etcd's data can't move from {data} to {OwnMember}: stop etcd, and make {Standard} its data directory"
                 : null;
         }
 
         var own = node.EtcdDataDirectory;
-        var isEmpty = Directory.Exists(own) && !RealPathResolver.IsLink(own) && !Directory.EnumerateFileSystemEntries(own).Any();
-        return !Path.Exists(own) || (isEmpty && !RealPathResolver.IsOwnFileSystem(own))
+        var isEmpty = Directory.Exists(own) && !FileLocation.IsLink(own) && !Directory.EnumerateFileSystemEntries(own).Any();
+        return !Path.Exists(own) || (isEmpty && !FileLocation.IsOwnFileSystem(own))
             ? null
             : $"etcd's data is in {data}, and cpctl needs {own} for a link to it: unmount {own}, or move it away";
     }
@@ -59,7 +59,7 @@ internal sealed class EtcdDataDirectoryAdopter(NodePaths node)
     /// <summary>Records the data directory's path, owners and modes in the backup of kubeadm's files that is being staged.</summary>
     public void Record(string directory, NodePaths staged)
     {
-        var data = RealPathResolver.Real(directory);
+        var data = FileLocation.Real(directory);
         Mirror(data, staged.At("etcd/data"));
         Mirror(Path.Combine(data, Member), staged.At("etcd/member"));
         if (data == Standard || IsNested(data))
@@ -96,7 +96,7 @@ internal sealed class EtcdDataDirectoryAdopter(NodePaths node)
             return;
 
         // Change the outermost directory last, so that cpctl's etcd gains access only when it can open every file.
-        var member = RealPathResolver.Real(OwnMember);
+        var member = FileLocation.Real(OwnMember);
         string[] entries = [.. Entries(member), Path.GetDirectoryName(member)!, Standard];
         if (Array.TrueForAll(entries, entry => FileOwnerSetter.UserOf(entry) is null or 0))
             return;
@@ -112,14 +112,8 @@ internal sealed class EtcdDataDirectoryAdopter(NodePaths node)
     /// <summary>Moves data from a subdirectory, such as Debian's /var/lib/etcd/default, to where cpctl's etcd opens it.</summary>
     public void Settle()
     {
-        if (
-            Original is { } data
-            && RealPathResolver.IsLink(OwnMember)
-            && RealPathResolver.TryExchange(OwnMember, Path.Combine(data, Member))
-        )
-        {
+        if (Original is { } data && FileLocation.IsLink(OwnMember) && FileLocation.TryExchange(OwnMember, Path.Combine(data, Member)))
             File.Delete(Path.Combine(data, Member));
-        }
     }
 
     /// <summary>Moves the current etcd data back to its original path, and restores its owners. cpctl's etcd must have stopped.</summary>
@@ -129,14 +123,14 @@ internal sealed class EtcdDataDirectoryAdopter(NodePaths node)
             return;
 
         var member = Path.Combine(data, Member);
-        if (IsNested(data) && RealPathResolver.IsLink(OwnMember))
+        if (IsNested(data) && FileLocation.IsLink(OwnMember))
         {
             File.Delete(OwnMember);
         }
         else if (IsNested(data) && Directory.Exists(OwnMember))
         {
             DirectoryCreator.Ensure(data);
-            if (RealPathResolver.IsLink(member))
+            if (FileLocation.IsLink(member))
                 File.Delete(member);
             Directory.Move(OwnMember, member);
         }
@@ -150,7 +144,7 @@ internal sealed class EtcdDataDirectoryAdopter(NodePaths node)
     /// <summary>Removes the link /var/lib/etcd if the adoption made it.</summary>
     public void Unlink()
     {
-        if (Original is not null && !Directory.Exists(_tree.At("etcd/standard")) && RealPathResolver.IsLink(node.EtcdDataDirectory))
+        if (Original is not null && !Directory.Exists(_tree.At("etcd/standard")) && FileLocation.IsLink(node.EtcdDataDirectory))
             File.Delete(node.EtcdDataDirectory);
     }
 

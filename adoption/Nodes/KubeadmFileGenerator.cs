@@ -44,8 +44,7 @@ internal sealed class KubeadmFileGenerator(NodeTaskContext work)
     private string Socket => $"unix://{_paths.OnNode(_paths.RuntimeSocket)}";
 
     /// <summary>The kubelet's systemd unit from its package or an installer. The kubelet runs under this unit after the ejection.</summary>
-    private SystemdServiceDefinition? Unit =>
-        SystemdServiceDefinition.TryRead(_paths, KubeletSystemdUnits.Kubelet, work.Services.Host.HostName, withoutOwn: true);
+    private SystemdService? Unit => SystemdService.TryRead(_paths, KubeletUnits.Kubelet, work.Services.Host.HostName, withoutOwn: true);
 
     private ILookup<string, string> UnitFlags => ComponentPod.FlagsOf(Unit?.Command ?? []);
 
@@ -62,17 +61,17 @@ internal sealed class KubeadmFileGenerator(NodeTaskContext work)
             ["localAPIEndpoint"] = new JsonObject { ["advertiseAddress"] = node.Ip },
             ["nodeRegistration"] = new JsonObject { ["name"] = node.Name, ["criSocket"] = socket },
         };
-        return $"{YamlJsonConverter.Write(init)}---\n{YamlJsonConverter.Write(cluster)}";
+        return $"{Yaml.Write(init)}---\n{Yaml.Write(cluster)}";
     }
 
     /// <summary>Converts cpctl's kubelet configuration so that the kubelet rotates its certificate itself.</summary>
     public static string KubeletConfiguration(string text)
     {
-        var fields = YamlJsonConverter.Read(text)!.AsObject();
+        var fields = Yaml.Read(text)!.AsObject();
         fields.Remove("tlsCertFile");
         fields.Remove("tlsPrivateKeyFile");
         fields["rotateCertificates"] = true;
-        return YamlJsonConverter.Write(fields);
+        return Yaml.Write(fields);
     }
 
     /// <summary>Generates kubeadm's files as a test, and pulls the images that they name.</summary>
@@ -116,7 +115,7 @@ internal sealed class KubeadmFileGenerator(NodeTaskContext work)
 
         work.Report("generating kubeadm's files");
         var before = await new NodeBeforeAfterComparer(work, cluster).BeforeAsync(cancellationToken);
-        var predicted = NodeSettingsPredictor.OfKubeadm(before, work.Task.Spec, await BuildAsync(cancellationToken), UnitFlags);
+        var predicted = NodePrediction.OfKubeadm(before, work.Task.Spec, await BuildAsync(cancellationToken), UnitFlags);
         work.Save(work.Task with { Before = before, Predicted = predicted });
         await _tree.CompleteAsync(cancellationToken);
     }
@@ -141,9 +140,9 @@ internal sealed class KubeadmFileGenerator(NodeTaskContext work)
                 throw new InvalidDataException(string.Join("; ", problems));
 
             var before = await new NodeBeforeAfterComparer(work, cluster).BeforeAsync(cancellationToken);
-            var predicted = NodeSettingsPredictor.OfKubeadm(before, work.Task.Spec, await BuildAsync(cancellationToken), UnitFlags);
+            var predicted = NodePrediction.OfKubeadm(before, work.Task.Spec, await BuildAsync(cancellationToken), UnitFlags);
             return $"These change on {work.Node.Name}, and likewise on the others. Any other difference stops the ejection:\n"
-                + string.Concat(NodeSettingsComparer.Expected(before, predicted).Select(difference => $"  {difference}\n"));
+                + string.Concat(NodeComparison.Expected(before, predicted).Select(difference => $"  {difference}\n"));
         }
         catch (Exception e) when (e is InvalidDataException or IOException or CpctlException)
         {
@@ -200,7 +199,7 @@ internal sealed class KubeadmFileGenerator(NodeTaskContext work)
 
     private void WriteKeys(NodePaths tree)
     {
-        var signers = ClusterKeySet.TryLoad(_paths) ?? throw new InvalidDataException($"{_paths.SignersFile} is missing");
+        var signers = SignerSet.TryLoad(_paths) ?? throw new InvalidDataException($"{_paths.SignersFile} is missing");
         foreach (var (name, ring) in new[] { ("ca", signers.Cluster), ("etcd/ca", signers.Etcd), ("front-proxy-ca", signers.FrontProxy) })
         {
             Write($"{name}.crt", ring.Bundle, FileModes.Public);
@@ -233,14 +232,8 @@ internal sealed class KubeadmFileGenerator(NodeTaskContext work)
                 var text = File.ReadAllText(file);
 
                 // cpctl allows anonymous requests only to health endpoints. Lift that: `kubeadm join` reads cluster-info anonymously.
-                if (
-                    Path.GetFileName(file) == "authentication.yaml"
-                    && YamlJsonConverter.Read(text) is JsonObject fields
-                    && fields.Remove("anonymous")
-                )
-                {
-                    text = YamlJsonConverter.Write(fields);
-                }
+                if (Path.GetFileName(file) == "authentication.yaml" && Yaml.Read(text) is JsonObject fields && fields.Remove("anonymous"))
+                    text = Yaml.Write(fields);
                 AtomicFile.Write(Path.Combine(tree.At(target), Path.GetFileName(file)), text, FileModes.Secret);
             }
         }

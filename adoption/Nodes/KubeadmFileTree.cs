@@ -86,7 +86,7 @@ internal sealed class KubeadmFileTree(NodePaths node)
             EtcdData.Record(controlPlane.EtcdDataDirectory, copy);
 
             // A certificatesDir elsewhere is not copied, because cpctl leaves it alone.
-            if (RealPathResolver.Real(controlPlane.PkiDirectory) != RealPathResolver.Real(node.PkiDirectory))
+            if (FileLocation.Real(controlPlane.PkiDirectory) != FileLocation.Real(node.PkiDirectory))
                 AtomicSymlink.Point(copy.At(OtherPki), controlPlane.PkiDirectory);
         }
 
@@ -101,7 +101,7 @@ internal sealed class KubeadmFileTree(NodePaths node)
         if (!Exists)
             return File.Exists(node.NodeIdentityFile) ? $"{Paths.Root} is missing: use `cpctl eject`" : null;
 
-        var pki = Directory.Exists(Paths.At(OtherPki)) ? RealPathResolver.Real(Paths.At(OtherPki)) : Paths.PkiDirectory;
+        var pki = Directory.Exists(Paths.At(OtherPki)) ? FileLocation.Real(Paths.At(OtherPki)) : Paths.PkiDirectory;
         string[] files = [Path.Combine(pki, "apiserver.crt"), Path.Combine(node.KubeletPkiDirectory, KubeletClient)];
         return files.Where(File.Exists).FirstOrDefault(IsExpired) is { } file
             ? $"{file} has expired since the adoption: use `cpctl eject`"
@@ -171,7 +171,7 @@ internal sealed class KubeadmFileTree(NodePaths node)
         if (isControlPlane && Directory.Exists(node.EtcdPkiDirectory) && !Directory.Exists(Paths.EtcdPkiDirectory))
         {
             File.Delete(Path.Combine(node.EtcdPkiDirectory, "ca.crt"));
-            if (!RealPathResolver.IsLink(node.EtcdPkiDirectory) && !Directory.EnumerateFileSystemEntries(node.EtcdPkiDirectory).Any())
+            if (!FileLocation.IsLink(node.EtcdPkiDirectory) && !Directory.EnumerateFileSystemEntries(node.EtcdPkiDirectory).Any())
                 Directory.Delete(node.EtcdPkiDirectory);
         }
 
@@ -185,7 +185,7 @@ internal sealed class KubeadmFileTree(NodePaths node)
     {
         string[] directories = [source.KubernetesDirectory, source.ManifestsDirectory, source.PkiDirectory, source.EtcdPkiDirectory];
         foreach (var directory in directories)
-            FileOwnerSetter.Copy(directory, RealPathResolver.Real(target.At(source.OnNode(directory))));
+            FileOwnerSetter.Copy(directory, FileLocation.Real(target.At(source.OnNode(directory))));
     }
 
     /// <summary>Copies a file with its mode and owner, or a link as a link.</summary>
@@ -194,7 +194,7 @@ internal sealed class KubeadmFileTree(NodePaths node)
         DirectoryCreator.Ensure(Path.GetDirectoryName(target)!);
 
         // The container runtime creates an empty directory in place of a missing file that a pod mounts.
-        if (Directory.Exists(target) && !RealPathResolver.IsLink(target))
+        if (Directory.Exists(target) && !FileLocation.IsLink(target))
             Directory.Delete(target);
         if (new FileInfo(source).LinkTarget is { } link)
         {

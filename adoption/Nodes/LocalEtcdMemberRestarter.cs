@@ -36,7 +36,7 @@ internal sealed class LocalEtcdMemberRestarter(NodeTaskContext work, ClusterAdmi
     /// <returns>The client URL of a member that stays; null if there is none.</returns>
     public async Task<string?> LeaveAsync(CancellationToken cancellationToken)
     {
-        var view = EtcdClusterView.Unknown("");
+        var view = ClusterView.Unknown("");
         await work.WaitAsync(
             "etcd to spare this node's member",
             [],
@@ -99,5 +99,5 @@ internal sealed class LocalEtcdMemberRestarter(NodeTaskContext work, ClusterAdmi
         await stopping;
     }
 
-    private ObservedMember? Own(EtcdClusterView view) => view.FindByPeerUrl(EtcdUrls.Peer(work.Node.Ip));
+    private ObservedMember? Own(ClusterView view) => view.FindByPeerUrl(EtcdUrls.Peer(work.Node.Ip));
 }

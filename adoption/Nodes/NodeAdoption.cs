@@ -103,8 +103,8 @@ internal sealed class NodeAdoption(NodeTaskContext work)
     {
         if (JoinJournal.Finished(_paths) is null)
         {
-            var node = new NodeNameAndAddress(work.Node.Name, work.Node.Ip) { SecondIp = work.Node.SecondIp };
-            var input = ValidatedJoinArguments.Parse(work.Task.Join!, node) with { IsAdoption = true, PoolKubelet = work.Task.PoolKubelet };
+            var node = new NodeNaming(work.Node.Name, work.Node.Ip) { SecondIp = work.Node.SecondIp };
+            var input = JoinInput.Parse(work.Task.Join!, node) with { IsAdoption = true, PoolKubelet = work.Task.PoolKubelet };
             using var joining = new JoinContext(input, _paths, work.Services.Host, work.Cri, work.Time);
             await new JoinSequence(joining).RunAsync(work, cancellationToken);
         }
@@ -155,7 +155,7 @@ internal sealed class NodeAdoption(NodeTaskContext work)
     {
         var (node, spec, api) = (work.Node, work.Task.Spec, cluster.Api);
         work.Report("signers and certificates");
-        var signers = ClusterKeySet.TryLoad(_paths)
+        var signers = SignerSet.TryLoad(_paths)
             ?? NodeAdoptionCheck.Signers(KubeadmNode.Read(_paths, work.Services.Host), work.Task.Origin!.ClusterId, work.Time);
         signers.Save(_paths);
         using (var key = SealingKey.LoadOrCreate(_paths))
@@ -196,10 +196,10 @@ internal sealed class NodeAdoption(NodeTaskContext work)
         )
         {
             SecondIp = node.SecondIp,
-            ResolverFile = HostResolvConfChecker.KubeletFile(_paths),
+            ResolverFile = HostResolvConf.KubeletFile(_paths),
         };
         identity.Save(_paths);
-        NodeCredentialWriter.EnsureControlPlane(signers, PkiSettings.From(spec, endpoint), identity, _paths, work.Time);
+        NodeCredentials.EnsureControlPlane(signers, PkiSettings.From(spec, endpoint), identity, _paths, work.Time);
         FirstRevisionSeeder.Assign(revision, ApiServerPortSwitch.First, identity, _paths);
         RevisionFileWriter.Write(
             [
@@ -247,7 +247,7 @@ internal sealed class NodeAdoption(NodeTaskContext work)
 
     private async Task<string?> MissingAsync(CancellationToken cancellationToken)
     {
-        AgentNodeReport report;
+        NodeReport report;
         try
         {
             using var agent = new AgentSocketClient(_paths);

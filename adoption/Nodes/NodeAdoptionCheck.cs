@@ -32,10 +32,10 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
     /// <summary>Loads the CAs, service-account keys and encryption keys from kubeadm's files on this node.</summary>
     /// <exception cref="InvalidDataException">cpctl can't encrypt as the API server does.</exception>
     /// <exception cref="CpctlException">Exit code 3: a CA can't be used.</exception>
-    public static ClusterKeySet Signers(KubeadmNode node, Guid clusterId, TimeProvider time) =>
+    public static SignerSet Signers(KubeadmNode node, Guid clusterId, TimeProvider time) =>
         ClusterAdminAccess.KubeadmSigners(node, clusterId, ApiServerEncryptionConfig.Read(node.Paths, node.ApiServer!).InUse(), time);
 
-    public static string Fingerprint(ClusterKeySet signers) => Convert.ToHexStringLower(SHA256.HashData(signers.ToJson()));
+    public static string Fingerprint(SignerSet signers) => Convert.ToHexStringLower(SHA256.HashData(signers.ToJson()));
 
     /// <param name="pulls">Whether to pull the images that the node will need.</param>
     public async Task<NodeTaskResult> RunAsync(bool pulls, CancellationToken cancellationToken)
@@ -44,7 +44,7 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
         if (new KubeadmFileTree(work.Paths).Exists)
             return new(task.Id, Problem: null);
 
-        var chosen = KubeletSettingsTranslator.InPlace(_node, task.Fields);
+        var chosen = KubeletSettings.InPlace(_node, task.Fields);
         var kubelet = AdoptedKubeletOverrides.Of(chosen.Fields["kubelet"] as JsonObject ?? [], task);
         var subject = new PreflightInput
         {
@@ -66,18 +66,18 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
         {
             var facts = new ClusterRenderInputs(Guid.Empty, "", task.Spec.Images.Cpctl!);
             problems.AddRange(
-                await work.PullAsync(task.Node.IsWorker ? [facts.CpctlImage] : ComponentImages.All(task.Spec, facts), cancellationToken)
+                await work.PullAsync(task.Node.IsWorker ? [facts.CpctlImage] : Images.All(task.Spec, facts), cancellationToken)
             );
         }
 
         return new(task.Id, problems.Count == 0 ? null : string.Join('\n', problems))
         {
             Losses = [.. losses.Distinct(StringComparer.Ordinal)],
-            PoolKubelet = NodePoolKubeletOverrides.Write(KubeletOf(kubelet.Pool)),
+            PoolKubelet = PoolKubelet.Write(KubeletOf(kubelet.Pool)),
         };
 
         static KubeletSpec? KubeletOf(JsonObject fields) => fields.Deserialize(ApiJson.Default.KubeletSpec);
-        static string Text(CheckFinding finding) => $"{finding.What} ({finding.Remedy})";
+        static string Text(Finding finding) => $"{finding.What} ({finding.Remedy})";
     }
 
     /// <summary>Checks that a kubeadm node's flags and paths have the fixed values that cpctl's pods require. Pure.</summary>
@@ -88,10 +88,7 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
         {
             string[] files = [.. node.Manifests.Where(file => file.Pod?.Component == component).Select(file => file.FileName)];
             if (!files.SequenceEqual([$"{component}.yaml"], StringComparer.Ordinal))
-            {
-                yield return $"{component} must have one manifest, {component}.yaml, but has "
-                    + $"{NameListFormatter.Of(files.DefaultIfEmpty("none"))}";
-            }
+                yield return $"{component} must have one manifest, {component}.yaml, but has {NameList.Of(files.DefaultIfEmpty("none"))}";
         }
 
         if (node is not { ApiServer: { } server, Etcd: not null })
@@ -119,9 +116,9 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
     /// <summary>Finds links to certificates that the agent can't follow, because it mounts only /etc/kubernetes.</summary>
     internal static IEnumerable<string> Links(NodePaths paths) =>
         from link in new[] { paths.PkiDirectory, paths.EtcdPkiDirectory }
-        where RealPathResolver.IsLink(link)
-        let real = RealPathResolver.Real(link)
-        where !real.StartsWith($"{RealPathResolver.Real(paths.KubernetesDirectory)}/", StringComparison.Ordinal)
+        where FileLocation.IsLink(link)
+        let real = FileLocation.Real(link)
+        where !real.StartsWith($"{FileLocation.Real(paths.KubernetesDirectory)}/", StringComparison.Ordinal)
         select $"{link} is a link to {real}, which the agent's pod can't follow: replace the link by a bind mount";
 
     private IEnumerable<string> Machine(IHost host)
@@ -172,8 +169,8 @@ internal sealed class NodeAdoptionCheck(NodeTaskContext work)
         foreach (
             var (what, version, wanted) in new[]
             {
-                ("Kubernetes", ImageTagParser.Version(_node.ApiServer!.Image), ReleaseVersion.Parse(work.Task.Spec.Version)),
-                ("etcd", ImageTagParser.Version(_node.Etcd!.Image), ReleaseVersion.Parse(work.Task.Spec.EtcdVersion)),
+                ("Kubernetes", ImageTag.Version(_node.ApiServer!.Image), ReleaseVersion.Parse(work.Task.Spec.Version)),
+                ("etcd", ImageTag.Version(_node.Etcd!.Image), ReleaseVersion.Parse(work.Task.Spec.EtcdVersion)),
             }
         )
         {

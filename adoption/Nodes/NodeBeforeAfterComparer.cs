@@ -17,7 +17,7 @@ internal sealed class NodeBeforeAfterComparer(NodeTaskContext work, ClusterAdmin
         Configz = work.Task.IsCheck ? work.Task.RunningKubelet : null,
     };
 
-    public async Task<NodeComponentSettings> BeforeAsync(CancellationToken cancellationToken)
+    public async Task<NodeBehavior> BeforeAsync(CancellationToken cancellationToken)
     {
         var before = await _observer.BeforeAsync(cancellationToken);
         if (!before.HasConfigz)
@@ -27,16 +27,12 @@ internal sealed class NodeBeforeAfterComparer(NodeTaskContext work, ClusterAdmin
 
     /// <summary>Lists what an adoption changes on this node, or adds a refusal if the node can't be observed.</summary>
     /// <param name="pool">The kubelet settings of the node's pool; null for none.</param>
-    public async Task<IReadOnlyList<NodeSettingDifference>> ExpectedAsync(
-        string? pool,
-        List<string> refusals,
-        CancellationToken cancellationToken
-    )
+    public async Task<IReadOnlyList<NodeDifference>> ExpectedAsync(string? pool, List<string> refusals, CancellationToken cancellationToken)
     {
         try
         {
             var before = await BeforeAsync(cancellationToken);
-            return NodeSettingsComparer.Expected(before, OfAdoption(before, pool));
+            return NodeComparison.Expected(before, OfAdoption(before, pool));
         }
         catch (InvalidDataException e)
         {
@@ -56,23 +52,20 @@ internal sealed class NodeBeforeAfterComparer(NodeTaskContext work, ClusterAdmin
         using var cluster = work.Node.IsWorker ? null : await ClusterAdminAccess.OpenAsync(work.Services, work.Task.Servers, token);
         var comparison = new NodeBeforeAfterComparer(work, cluster);
         var before = await comparison.BeforeAsync(token);
-        var expected = NodeSettingsComparer.Expected(before, comparison.OfAdoption(before, check.PoolKubelet));
-        return check with
-        {
-            Losses = [.. check.Losses ?? [], .. NodeSettingsComparer.Beyond(expected, work.Node.Ip, plan.Items, plan.Nodes)],
-        };
+        var expected = NodeComparison.Expected(before, comparison.OfAdoption(before, check.PoolKubelet));
+        return check with { Losses = [.. check.Losses ?? [], .. NodeComparison.Beyond(expected, work.Node.Ip, plan.Items, plan.Nodes)] };
     }
 
-    private NodeComponentSettings OfAdoption(NodeComponentSettings before, string? pool)
+    private NodeBehavior OfAdoption(NodeBehavior before, string? pool)
     {
         var (node, spec, paths) = (work.Node, work.Task.Spec, work.Paths);
         var role = node.IsWorker ? NodeRole.Worker : NodeRole.ControlPlane;
         var identity = new NodeIdentity(node.Name, node.Ip, role, Guid.Empty, spec.ControlPlaneEndpoint!, paths.OnNode(paths.RuntimeSocket))
         {
             SecondIp = node.SecondIp,
-            ResolverFile = HostResolvConfChecker.KubeletFile(paths),
+            ResolverFile = HostResolvConf.KubeletFile(paths),
         };
-        return NodeSettingsPredictor.OfCpctl(before, spec, identity, NodePoolKubeletOverrides.Read(pool));
+        return NodePrediction.OfCpctl(before, spec, identity, PoolKubelet.Read(pool));
     }
 
     /// <summary>Checks that an adopted node behaves as predicted. Does nothing if an earlier task had already changed the node.</summary>
@@ -106,7 +99,7 @@ internal sealed class NodeBeforeAfterComparer(NodeTaskContext work, ClusterAdmin
             : null;
     }
 
-    private Task<string?> CompareAsync(NodeComponentSettings before, NodeComponentSettings predicted, CancellationToken cancellationToken)
+    private Task<string?> CompareAsync(NodeBehavior before, NodeBehavior predicted, CancellationToken cancellationToken)
     {
         work.Report("comparing the node with its earlier state");
         return _observer.CompareAsync(before, predicted, cancellationToken);

@@ -262,7 +262,7 @@ internal sealed class NodeReturnToKubeadm(NodeTaskContext work)
         }
 
         var archive = new NodeFileArchiver(
-            Path.Combine(_paths.ArchiveDirectory, $"{CompactTimeFormatter.Seconds(work.Time.GetUtcNow())}-return"),
+            Path.Combine(_paths.ArchiveDirectory, $"{CompactTime.Seconds(work.Time.GetUtcNow())}-return"),
             work.Time
         );
         foreach (var trace in CpctlNodeFiles.Of(_paths).Where(trace => trace.StartsWith(_paths.StateDirectory, StringComparison.Ordinal)))

@@ -50,10 +50,10 @@ internal sealed record NodeTask(string Id, NodeTaskKind Action, NodeTaskTarget N
     public string? Failure { get; init; }
 
     /// <summary>The node's behavior before it was first changed; null if an earlier task had already changed the node.</summary>
-    public NodeComponentSettings? Before { get; init; }
+    public NodeBehavior? Before { get; init; }
 
     /// <summary>How an ejected node should behave with the files that kubeadm has generated.</summary>
-    public NodeComponentSettings? Predicted { get; init; }
+    public NodeBehavior? Predicted { get; init; }
 
     /// <summary>Whether the task changes nothing, apart from pulling images.</summary>
     [JsonIgnore]
@@ -89,7 +89,7 @@ internal sealed record NodeTaskTarget(string Name, string Ip, bool IsWorker, str
 /// <param name="DroppedNames">The workers' names that were left out of certSANs because of its size limit; null if none were.</param>
 internal sealed record FirstNodeBaseline(Guid ClusterId, JsonObject Derived, string Keys, IReadOnlyList<string>? DroppedNames = null);
 
-/// <param name="Items">The items that change, as <see cref="NodeSettingsComparer.Items"/> names them.</param>
+/// <param name="Items">The items that change, as <see cref="NodeComparison.Items"/> names them.</param>
 /// <param name="Nodes">The names and addresses of the control-plane nodes.</param>
 internal sealed record AdoptionPlanSummary(IReadOnlyList<string> Items, IReadOnlyList<string> Nodes);
 

@@ -21,7 +21,7 @@ internal sealed class NodeTaskContext : IPhaseProgress, IDisposable
     private string? _said;
 
     /// <param name="report">Receives each new line of progress.</param>
-    public NodeTaskContext(NodeTask task, NodeCommandDependencies services, Action<string> report)
+    public NodeTaskContext(NodeTask task, NodeServices services, Action<string> report)
     {
         var socket = RuntimeSocketSelector.Remembered(services.Paths) ?? KubeadmNode.Read(services.Paths, services.Host).RuntimeSocket;
         (Task, Services, _report) = (task, new(services.Time, services.Host, services.Paths.WithRuntime(socket)), report);
@@ -30,7 +30,7 @@ internal sealed class NodeTaskContext : IPhaseProgress, IDisposable
 
     public NodeTask Task { get; private set; }
 
-    public NodeCommandDependencies Services { get; }
+    public NodeServices Services { get; }
 
     public CriClient Cri { get; }
 
@@ -76,7 +76,7 @@ internal sealed class NodeTaskContext : IPhaseProgress, IDisposable
         var hadService = Task.Action != NodeTaskKind.Eject && tree is { Exists: true, HasEtcdPod: false };
         using var pool = ClusterAdminAccess.EtcdPool(Paths, hadService ? tree.Paths : null);
         var operation = Task.Action == NodeTaskKind.Eject ? DisruptionKinds.Ejection : DisruptionKinds.Adoption;
-        await new DisruptionLockRunner(new EtcdDisruptionGateStore(pool), cluster.EtcdEndpoints, Time, ReportAsync)
+        await new DisruptionLockRunner(new EtcdGateStore(pool), cluster.EtcdEndpoints, Time, ReportAsync)
         {
             Facts = DisruptionApiInputs.None with { AllowOutage = Task.Spec.Rollout.AllowOutage },
             IsUnderWay = Task.IsBegun,

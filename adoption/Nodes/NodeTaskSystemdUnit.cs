@@ -9,7 +9,7 @@ namespace Cpctl.Adoption.Nodes;
 /// <summary>
 /// The systemd unit that adopts a node or returns it to kubeadm. It needs no API, kubelet or terminal, and resumes after a reboot.
 /// </summary>
-public sealed class NodeTaskSystemdUnit(NodeCommandDependencies services)
+public sealed class NodeTaskSystemdUnit(NodeServices services)
 {
     private const string Name = "cpctl-task.service";
 

@@ -39,7 +39,7 @@ internal static class SystemdEtcdAdoptionRules
             :
             [
                 $"on one node after the other, {service.Unit} stops, and a static pod takes over its member's id and data under the node's "
-                    + $"name. The pod runs {ComponentImages.Etcd(spec)}; --patch can set spec.etcd.version or spec.images.etcd",
+                    + $"name. The pod runs {Images.Etcd(spec)}; --patch can set spec.etcd.version or spec.images.etcd",
                 $"a drop-in keeps {service.Unit} from starting, also after `cpctl eject`, until `cpctl adopt abort` returns the member "
                     + "to it. Do not run the installer on this cluster again",
             ];

@@ -25,7 +25,7 @@ internal sealed class UnusedFileFinder(NodePaths node)
             : [];
         var unused = files.ToList();
         foreach (var text in settings.Concat(mounts).TakeWhile(_ => unused.Count > 0).Select(HostFileReader.TryRead).OfType<string>())
-            unused.RemoveAll(file => Names(text, file) || Names(text, RealPathResolver.Real(file)));
+            unused.RemoveAll(file => Names(text, file) || Names(text, FileLocation.Real(file)));
         return unused;
     }
 

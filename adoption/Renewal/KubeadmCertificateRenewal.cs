@@ -20,7 +20,7 @@ namespace Cpctl.Adoption.Renewal;
 /// <c>cpctl certs renew --kubeadm</c>: renews this node's certificates without the API, and restarts the components that use them. etcd
 /// keeps running, because it reads its certificates for each new connection.
 /// </summary>
-public sealed class KubeadmCertificateRenewal(NodeCommandDependencies services, TextWriter output, TextWriter progress)
+public sealed class KubeadmCertificateRenewal(NodeServices services, TextWriter output, TextWriter progress)
 {
     private const string Again = "then run the same command again.";
 
@@ -87,7 +87,7 @@ public sealed class KubeadmCertificateRenewal(NodeCommandDependencies services, 
     /// <summary>Backs up all files, then overwrites them in place, which keeps their owners, links and bind mounts.</summary>
     private async Task WriteAsync(KubeadmCertificateRenewalPlan plan)
     {
-        var copies = services.Paths.At($"var/backups/cpctl-certificates-{CompactTimeFormatter.Milliseconds(services.Time.GetUtcNow())}");
+        var copies = services.Paths.At($"var/backups/cpctl-certificates-{CompactTime.Milliseconds(services.Time.GetUtcNow())}");
         DirectoryCreator.Ensure(Path.GetDirectoryName(copies)!);
         DirectoryCreator.Ensure(copies, FileModes.SecretDirectory);
         foreach (var path in plan.Files.Keys)
@@ -158,7 +158,7 @@ public sealed class KubeadmCertificateRenewal(NodeCommandDependencies services, 
             old.AddRange(await RunningAsync(cri, pod, cancellationToken));
         if (node.EtcdService is { } etcd)
             await control.SystemctlAsync(["start", "--no-block", etcd.Unit], cancellationToken);
-        await control.SystemctlAsync(["restart", KubeletSystemdUnits.Kubelet], cancellationToken);
+        await control.SystemctlAsync(["restart", KubeletUnits.Kubelet], cancellationToken);
         await UntilAsync("the kubelet", machine.KubeletProblemAsync, $"Read `journalctl -u kubelet`, {Again}", cancellationToken);
         await Task.WhenAll(old.Select(container => cri.StopContainerAsync(container.Id, StopGrace, cancellationToken)));
         File.Delete(RestartMarker);

@@ -7,5 +7,5 @@ namespace Cpctl.Adoption.Tasks;
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     GenerationMode = JsonSourceGenerationMode.Metadata
 )]
-[JsonSerializable(typeof(AdoptionProgress))]
+[JsonSerializable(typeof(AdoptionRecord))]
 internal sealed partial class AdoptionProgressJson : JsonSerializerContext;

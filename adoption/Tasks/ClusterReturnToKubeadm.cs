@@ -14,11 +14,11 @@ using Cpctl.Pki.Rbac;
 namespace Cpctl.Adoption.Tasks;
 
 /// <summary>The part that an abort and an ejection share: returns every node to kubeadm, then deletes cpctl's objects.</summary>
-internal sealed class ClusterReturnToKubeadm(ClusterAdminAccess cluster, NodeTaskRunner tasks, AdoptionProgress record)
+internal sealed class ClusterReturnToKubeadm(ClusterAdminAccess cluster, NodeTaskRunner tasks, AdoptionRecord record)
 {
     private const string Workers = "workers";
 
-    private AdoptionProgress _record = record;
+    private AdoptionRecord _record = record;
 
     /// <summary>
     /// One step per node that returns it to kubeadm. Workers go first, because their kubelets reach the API under a name that only cpctl's
@@ -109,24 +109,15 @@ internal sealed class ClusterReturnToKubeadm(ClusterAdminAccess cluster, NodeTas
             await cluster.RetryAsync(() => api.DeleteAsync(type, ns, Name(manifest), cancellationToken), cancellationToken);
         }
 
-        if (
-            await api.TryGetAsync(ResourceTypes.ConfigMaps, ClusterInfoConfigMap.Namespace, ClusterInfoConfigMap.Name, cancellationToken)
-            is not null
-        )
+        if (await api.TryGetAsync(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name, cancellationToken) is not null)
         {
             var patch = new JsonObject { ["data"] = new JsonObject { ["clusterId"] = null } };
-            await api.MergePatchAsync(
-                ResourceTypes.ConfigMaps,
-                ClusterInfoConfigMap.Namespace,
-                ClusterInfoConfigMap.Name,
-                patch,
-                cancellationToken
-            );
+            await api.MergePatchAsync(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name, patch, cancellationToken);
         }
 
         // Use any member if no leader is seen, as when a return to etcd's service has deleted the certificate. Open clients still have it.
         var leader = (await cluster.ObserveAsync(cancellationToken)).Leader?.Info.ClientUrl;
-        await cluster.Etcd.At(leader ?? cluster.EtcdEndpoints[0]).DeleteAsync(EtcdDisruptionGateStore.Key, cancellationToken);
+        await cluster.Etcd.At(leader ?? cluster.EtcdEndpoints[0]).DeleteAsync(EtcdGateStore.Key, cancellationToken);
         await tasks.DeleteNamespaceAsync(progress, cancellationToken);
 
         static string Name(JsonObject manifest) => manifest["metadata"]!["name"]!.ToString();

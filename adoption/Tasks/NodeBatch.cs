@@ -35,7 +35,7 @@ internal sealed class NodeBatch(IReadOnlyList<NodeTaskTarget> nodes)
     )
     {
         if (nodes.Count > 1)
-            report($"changing {NameListFormatter.Of(nodes.Select(node => node.Name))}");
+            report($"changing {NameList.Of(nodes.Select(node => node.Name))}");
         var results = await Task.WhenAll(nodes.Select(TryAsync));
         var failed = results.Where(one => one.Problem is not null).ToArray();
 
@@ -45,7 +45,7 @@ internal sealed class NodeBatch(IReadOnlyList<NodeTaskTarget> nodes)
         if (failed.Length > 0)
         {
             var problems = failed.Select(one => failed.Length > 1 ? $"{one.Node.Name}: {one.Problem}" : one.Problem);
-            throw failure(NameListFormatter.Of(failed.Select(one => one.Node.Name)), string.Join('\n', problems));
+            throw failure(NameList.Of(failed.Select(one => one.Node.Name)), string.Join('\n', problems));
         }
 
         async Task<(NodeTaskTarget Node, string? Problem)> TryAsync(NodeTaskTarget node)

@@ -14,8 +14,8 @@ using Cpctl.NodeLocal.Phases;
 
 namespace Cpctl.Adoption.Tasks;
 
-/// <summary>Runs tasks on the cluster's nodes: directly on this one, and through a <see cref="NodeTaskPodRunner"/> on the others.</summary>
-internal sealed class NodeTaskRunner(NodeCommandDependencies services, ClusterAdminAccess cluster)
+/// <summary>Runs tasks on the cluster's nodes: directly on this one, and through a <see cref="TaskPod"/> on the others.</summary>
+internal sealed class NodeTaskRunner(NodeServices services, ClusterAdminAccess cluster)
 {
     /// <summary>How many nodes are checked at a time.</summary>
     private const int Parallel = 10;
@@ -111,7 +111,7 @@ internal sealed class NodeTaskRunner(NodeCommandDependencies services, ClusterAd
     public Task<NodeTaskResult> RunAsync(NodeTask task, Action<string> report, CancellationToken cancellationToken) =>
         task.Node.Name == Own
             ? new NodeTaskSystemdUnit(services).RunAsync(task, CpctlHostInstaller.OfThisProcess(), report, cancellationToken)
-            : new NodeTaskPodRunner(cluster, task, services.Time).RunAsync(report, cancellationToken);
+            : new TaskPod(cluster, task, services.Time).RunAsync(report, cancellationToken);
 
     /// <summary>Runs a check on every node.</summary>
     /// <returns>The results by the node's name.</returns>
@@ -126,7 +126,7 @@ internal sealed class NodeTaskRunner(NodeCommandDependencies services, ClusterAd
         var results = new SortedDictionary<string, NodeTaskResult>(StringComparer.Ordinal);
         foreach (var batch in checks.Chunk(Parallel))
         {
-            progress.Report($"checking {NameListFormatter.Of(batch.Select(check => check.Node.Name))}");
+            progress.Report($"checking {NameList.Of(batch.Select(check => check.Node.Name))}");
             var found = await Task.WhenAll(
                 batch.Select(check => RunAsync(check, line => progress.Report($"{check.Node.Name}: {line}"), cancellationToken))
             );

@@ -27,7 +27,7 @@ internal static class SafetyBackup
         var (paths, time) = (access.Services.Paths, access.Services.Time);
         DirectoryCreator.Ensure(paths.ArchiveDirectory, FileModes.SecretDirectory);
         var occasion = adopted is null ? "ejection" : "adoption";
-        var file = Path.Combine(paths.ArchiveDirectory, $"{CompactTimeFormatter.Seconds(time.GetUtcNow())}-before-{occasion}.tar");
+        var file = Path.Combine(paths.ArchiveDirectory, $"{CompactTime.Seconds(time.GetUtcNow())}-before-{occasion}.tar");
         progress.Report($"writing {file}");
         await new BackupCreateCommand(access.Services, TextWriter.Null, access.Connect) { Adopted = adopted }.RunAsync(
             file,

@@ -16,14 +16,7 @@ namespace Cpctl.Agent.Addresses;
 /// Stops (fences) a cloned machine, so that it can't act as the original machine's node. On a fenced clone only the agent runs, the data is
 /// kept, and the local API proxy offers the kubelet no API server. A file records the fencing, so that it outlasts a reboot.
 /// </summary>
-internal sealed class ClonedNodeFence(
-    NodePaths paths,
-    NodeIdentity node,
-    ICriClient cri,
-    AgentStatusCache view,
-    TimeProvider time,
-    ILogger logger
-)
+internal sealed class ClonedNodeFence(NodePaths paths, NodeIdentity node, ICri cri, AgentStatusView view, TimeProvider time, ILogger logger)
 {
     /// <summary>
     /// The word that follows the original machine's address in the fence file, if this cloned machine has the same address.
@@ -100,7 +93,7 @@ internal sealed class ClonedNodeFence(
     }
 
     /// <summary>Builds the status that a fenced clone shows to local commands.</summary>
-    private AgentNodeReport Report() =>
+    private NodeReport Report() =>
         new()
         {
             Time = time.GetUtcNow(),

@@ -25,7 +25,7 @@ internal static class SourceAddressProbe
         using var limit = new TimeoutToken(Limit, time, cancellationToken);
         try
         {
-            return await NetworkConnector.Current.ProbeAsync(other.Host, other.Port, tls: null, limit.Token);
+            return await Network.Current.ProbeAsync(other.Host, other.Port, tls: null, limit.Token);
         }
         catch (Exception e) when (e is SocketException or OperationCanceledException && !cancellationToken.IsCancellationRequested)
         {

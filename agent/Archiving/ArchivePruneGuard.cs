@@ -21,7 +21,7 @@ internal static class ArchivePruneGuard
     /// <param name="hasData">Whether etcd's data directory holds a member's data.</param>
     /// <param name="isRecovering">Whether a recovery or restore has begun on this node and is not finished.</param>
     /// <returns>Why pruning must wait; null when it may proceed.</returns>
-    public static string? Of(AgentNodeReport? report, ControlPlane? controlPlane, bool hasData, bool isRecovering, DateTimeOffset now)
+    public static string? Of(NodeReport? report, ControlPlane? controlPlane, bool hasData, bool isRecovering, DateTimeOffset now)
     {
         if (report?.Node.Status is not { } status || now - report.Time > Stale)
             return "the agent has not checked the node yet";

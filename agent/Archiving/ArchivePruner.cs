@@ -20,7 +20,7 @@ namespace Cpctl.Agent.Archiving;
 /// <param name="report">Records an Event for this node.</param>
 public sealed partial class ArchivePruner(
     NodePaths paths,
-    Func<AgentNodeReport?> check,
+    Func<NodeReport?> check,
     Func<ControlPlane?> controlPlane,
     PhaseJournal journal,
     Action<EventContent> report,

@@ -16,7 +16,7 @@ namespace Cpctl.Agent.Certificates;
 /// would be rejected until client-go reloads the file, which takes up to five minutes (CertCallbackRefreshDuration). Components that read
 /// the file for each connection are not restarted.
 /// </summary>
-internal sealed class ExpiredClientCertRestarter(PodObserver pods, ICriClient cri, NodePaths paths, ILogger logger)
+internal sealed class ExpiredClientCertRestarter(PodObserver pods, ICri cri, NodePaths paths, ILogger logger)
 {
     private const string KubeletLeaf = "kubelet-client";
 

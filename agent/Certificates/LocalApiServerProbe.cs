@@ -26,8 +26,6 @@ internal sealed class LocalApiServerProbe(NodePaths paths, TimeProvider time)
         return directories
             .Select(directory => Path.Combine(directory, $"{Leaf}.crt"))
             .Where(File.Exists)
-            .Any(file =>
-                NodeFileRepairer.TryLoad(() => CaBundleParser.Fingerprints(File.ReadAllText(file))) is [var own, ..] && own == served
-            );
+            .Any(file => FileRepair.TryLoad(() => AuthorityBundle.Fingerprints(File.ReadAllText(file))) is [var own, ..] && own == served);
     }
 }

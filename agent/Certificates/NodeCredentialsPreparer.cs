@@ -21,7 +21,7 @@ internal sealed class NodeCredentialsPreparer(
     ILogger logger
 ) : INodeCredentialsPreparer
 {
-    private readonly LocalClusterKeySetCache _own = new(paths);
+    private readonly LocalSignerSetCache _own = new(paths);
     private readonly CpctlHostInstaller _programs = new(paths.BinDirectory);
 
     public ClusterKeysStatus? Keys { get; private set; }
@@ -36,7 +36,7 @@ internal sealed class NodeCredentialsPreparer(
 
         // Make etcd's data directory private. The kubelet creates it world-readable as a volume of the agent's pod, and etcd leaves it so.
         DirectoryCreator.Ensure(paths.EtcdDataDirectory, FileModes.SecretDirectory);
-        await RenewAsync(asked: null, RevisionKeyFingerprints.Read(target.Files)?.Generation ?? 0, cancellationToken);
+        await RenewAsync(asked: null, RevisionKeys.Read(target.Files)?.Generation ?? 0, cancellationToken);
         _programs.Publish(CpctlHostInstaller.OfThisProcess());
     }
 
@@ -47,7 +47,7 @@ internal sealed class NodeCredentialsPreparer(
     {
         if (RevisionSettingsFile.TryRead(paths) is { } settings && await signers.SyncAsync(atLeast, cancellationToken) is { } current)
         {
-            var outcome = NodeCredentialWriter.EnsureControlPlane(
+            var outcome = NodeCredentials.EnsureControlPlane(
                 current,
                 PkiSettings.From(settings, node.Endpoint),
                 node,
@@ -61,7 +61,7 @@ internal sealed class NodeCredentialsPreparer(
 
             Certificates = CertificateStatusBuilder.Of(outcome.Leaves, outcome.Authorities, CertificateRenewers.Agent, logger);
             await expired.RestartAsync(outcome.Leaves, cancellationToken);
-            Keys = current.Generation == 0 ? null : KeysStatusBuilder.Describe(current, RotationTargetNames.All);
+            Keys = current.Generation == 0 ? null : KeysStatusBuilder.Describe(current, RotationName.All);
         }
     }
 

@@ -48,7 +48,7 @@ internal sealed class ServedCertificateCheck(
         IKubernetesClient client,
         NodePaths paths,
         NodeIdentity node,
-        IAgentClusterClient api,
+        IAgentApi api,
         Func<TargetRevision?> committed,
         ExpiredClientCertRestarter expired,
         TimeProvider time,

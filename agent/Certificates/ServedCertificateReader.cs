@@ -37,7 +37,7 @@ public sealed class ServedCertificateReader(string address, Func<string, int?> p
         byte[]? certificate = null;
         try
         {
-            await NetworkConnector.Current.ProbeAsync(
+            await Network.Current.ProbeAsync(
                 address,
                 port,
                 new SslClientAuthenticationOptions

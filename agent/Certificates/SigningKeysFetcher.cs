@@ -37,7 +37,7 @@ internal sealed class SigningKeysFetcher(
     /// </summary>
     /// <param name="atLeast">The minimum generation that the caller needs.</param>
     /// <exception cref="IOException">That generation is not available.</exception>
-    public async Task<ClusterKeySet?> SyncAsync(long atLeast, CancellationToken cancellationToken)
+    public async Task<SignerSet?> SyncAsync(long atLeast, CancellationToken cancellationToken)
     {
         if ((OnDisk() ?? RestoreFromSpare() ?? await RestoreAsync(cancellationToken)) is not { } own)
             return null;
@@ -82,11 +82,11 @@ internal sealed class SigningKeysFetcher(
     }
 
     /// <summary>Loads the cluster's CA and signing keys from disk. A damaged file is archived and treated as missing.</summary>
-    private ClusterKeySet? OnDisk()
+    private SignerSet? OnDisk()
     {
         try
         {
-            return ClusterKeySet.TryLoad(paths);
+            return SignerSet.TryLoad(paths);
         }
         catch (CryptographicException e)
         {
@@ -100,7 +100,7 @@ internal sealed class SigningKeysFetcher(
     /// Writes a spare copy of the cluster's keys to disk, in case both the main file and this node's encrypted copy in the API are lost.
     /// Only this node can recreate the copy in the API.
     /// </summary>
-    private void KeepSpare(ClusterKeySet signers)
+    private void KeepSpare(SignerSet signers)
     {
         try
         {
@@ -112,13 +112,13 @@ internal sealed class SigningKeysFetcher(
         }
     }
 
-    private ClusterKeySet? RestoreFromSpare() =>
-        NodeFileRepairer.TryLoad(() => ClusterKeySet.FromJson(File.ReadAllBytes(paths.SpareSignersFile))) is { } spare
+    private SignerSet? RestoreFromSpare() =>
+        FileRepair.TryLoad(() => SignerSet.FromJson(File.ReadAllBytes(paths.SpareSignersFile))) is { } spare
         && spare.ClusterId == node.ClusterId
             ? SaveRestored(spare, "the spare copy")
             : null;
 
-    private ClusterKeySet SaveRestored(ClusterKeySet restored, string source)
+    private SignerSet SaveRestored(SignerSet restored, string source)
     {
         restored.Save(paths);
         FailureTracker.Current?.Succeeded(Activity);
@@ -130,7 +130,7 @@ internal sealed class SigningKeysFetcher(
     /// Restores this node's lost file of CA and signing keys from the copy in the API that is encrypted to this node. As during a join, the
     /// copy is verified with the CA certificate on disk.
     /// </summary>
-    private async Task<ClusterKeySet?> RestoreAsync(CancellationToken cancellationToken)
+    private async Task<SignerSet?> RestoreAsync(CancellationToken cancellationToken)
     {
         var authority = Path.Combine(paths.PkiDirectory, "ca.crt");
         if (!File.Exists(paths.SealingKeyFile) || !File.Exists(authority))
@@ -156,7 +156,7 @@ internal sealed class SigningKeysFetcher(
         return null;
     }
 
-    private async Task<ClusterKeySet?> TryOpenAsync(SealingKey key, X509Certificate2 pinned, CancellationToken cancellationToken)
+    private async Task<SignerSet?> TryOpenAsync(SealingKey key, X509Certificate2 pinned, CancellationToken cancellationToken)
     {
         try
         {
@@ -174,6 +174,6 @@ internal sealed class SigningKeysFetcher(
     /// Whether the CA and signing keys from the API should replace the keys on this node. A higher generation does. Within one generation,
     /// a copy with an authenticated sender replaces a copy without; the node then accepts only authenticated copies.
     /// </summary>
-    private static bool IsNewer(ClusterKeySet offered, ClusterKeySet own) =>
+    private static bool IsNewer(SignerSet offered, SignerSet own) =>
         offered.Generation > own.Generation || (offered.Generation == own.Generation && offered.IsAuthenticated && !own.IsAuthenticated);
 }

@@ -21,22 +21,16 @@ internal sealed class WorkerCaProvider(IKubernetesClient client, NodePaths paths
         if (wanted is null || IsFor(wanted, own))
             return own;
 
-        var info = await client.TryGetAsync(
-            ResourceTypes.ConfigMaps,
-            ClusterInfoConfigMap.Namespace,
-            ClusterInfoConfigMap.Name,
-            cancellationToken
-        );
-        return ClusterInfoConfigMap.AuthoritiesOf(info) is { } published && IsFor(wanted, published)
+        var info = await client.TryGetAsync(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name, cancellationToken);
+        return ClusterInfo.AuthoritiesOf(info) is { } published && IsFor(wanted, published)
             ? published
             : throw new KeysPendingException(
-                "this revision needs other CAs than ConfigMap "
-                    + $"{ClusterInfoConfigMap.Namespace}/{ClusterInfoConfigMap.Name} currently contains"
+                $"this revision needs other CAs than ConfigMap {ClusterInfo.Namespace}/{ClusterInfo.Name} currently contains"
             );
     }
 
     private static bool IsFor(KeyRingStatus wanted, string bundle) =>
-        CaBundleParser.Fingerprints(bundle) is [var first, ..] all
+        AuthorityBundle.Fingerprints(bundle) is [var first, ..] all
         && first == wanted.Active
         && all.ToHashSet(StringComparer.Ordinal).SetEquals(wanted.Accepted());
 }

@@ -29,7 +29,7 @@ internal sealed class WorkerCredentialsPreparer(
     private readonly CpctlHostInstaller _programs = new(paths.BinDirectory);
 
     /// <summary>The generation of the cluster's keys with which this worker's components were started; those on disk may differ.</summary>
-    public ClusterKeysStatus? Keys => committed() is { } revision ? RevisionKeyFingerprints.Read(revision.Files) : null;
+    public ClusterKeysStatus? Keys => committed() is { } revision ? RevisionKeys.Read(revision.Files) : null;
 
     public IReadOnlyList<CertificateStatus> Certificates { get; private set; } = [];
 
@@ -37,7 +37,7 @@ internal sealed class WorkerCredentialsPreparer(
     {
         RevisionSettingsFile.Write(target, paths);
         _programs.Publish(CpctlHostInstaller.OfThisProcess());
-        return RenewAsync(RevisionKeyFingerprints.Read(target.Files)?.KeyRing(RotationTargetNames.Cluster), cancellationToken);
+        return RenewAsync(RevisionKeys.Read(target.Files)?.KeyRing(RotationName.Cluster), cancellationToken);
     }
 
     public Task RenewCertificatesAsync(CertificateRenewalRequest? asked, CancellationToken cancellationToken) =>
@@ -50,13 +50,13 @@ internal sealed class WorkerCredentialsPreparer(
 
         var settings = PkiSettings.From(spec, node.Endpoint);
         var bundle = await _trust.SyncAsync(wanted, cancellationToken);
-        var files = NodeCredentialWriter.EnsureWorkerFiles(bundle, settings, node, paths);
+        var files = NodeCredentials.EnsureWorkerFiles(bundle, settings, node, paths);
         foreach (var file in files.Written)
             AgentLog.CredentialWritten(logger, file);
 
         var leaves = await new WorkerCertificateRenewer(client, paths, time).EnsureAllAsync(
             node,
-            CaBundleParser.Read(bundle),
+            AuthorityBundle.Read(bundle),
             settings.KeyAlgorithm,
             settings.RenewBefore,
             cancellationToken

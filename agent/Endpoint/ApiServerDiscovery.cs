@@ -69,7 +69,7 @@ internal sealed class ApiServerDiscovery(int port, Func<Uri, CancellationToken, 
 
     private async Task<Uri> ReceiveAsync(CancellationToken cancellationToken)
     {
-        await foreach (var sender in AgentOperatingSystem.Current.ReceiveAsync(port, cancellationToken))
+        await foreach (var sender in AgentHost.Current.ReceiveAsync(port, cancellationToken))
         {
             var server = ApiServerProbe.At(sender.ToString());
             if (await isReady(server, cancellationToken))

@@ -69,7 +69,7 @@ internal sealed class LocalApiProxy(
         _pool.Follow(servers());
         try
         {
-            Port = AgentOperatingSystem.Current.OpenProxy(port, () => _pool.Order, ListenOnLoopback, _end.Token);
+            Port = AgentHost.Current.OpenProxy(port, () => _pool.Order, ListenOnLoopback, _end.Token);
             _lastProblem = null;
         }
         catch (SocketException e)

@@ -8,14 +8,14 @@ using Cpctl.NodeLocal.Cri;
 namespace Cpctl.Agent.Etcd;
 
 /// <summary>Reads from the exit code and the log of etcd's last container why it ended.</summary>
-internal sealed class EtcdExitCauseReader(NodePaths paths, ICriClient cri, TimeProvider time)
+internal sealed class EtcdExitCauseReader(NodePaths paths, ICri cri, TimeProvider time)
 {
     /// <summary>Once etcd has run for this long, the exit of the previous container is ignored.</summary>
     private static readonly TimeSpan StableAfter = TimeSpan.FromMinutes(1);
 
     /// <param name="lastHealthy">When the member was last healthy. Containers created before then are ignored.</param>
     public async Task<EtcdExitDiagnosis> FindAsync(
-        IReadOnlyList<ObservedStaticPod> pods,
+        IReadOnlyList<RuntimePod> pods,
         DateTimeOffset lastHealthy,
         CancellationToken cancellationToken
     )
@@ -33,21 +33,18 @@ internal sealed class EtcdExitCauseReader(NodePaths paths, ICriClient cri, TimeP
 
         return exit.ExitCode switch
         {
-            (int)LaunchExitCode.ForeignData => new(EtcdDataDirectoryRejection.ForeignData),
-            (int)LaunchExitCode.LostData => new(EtcdDataDirectoryRejection.LostData),
+            (int)LaunchExitCode.ForeignData => new(EtcdStartRefusal.ForeignData),
+            (int)LaunchExitCode.LostData => new(EtcdStartRefusal.LostData),
             0 => EtcdExitDiagnosis.Good,
             _ when lastHealthy > exit.CreatedAt || (run.RunningSince is { } since && time.GetUtcNow() - since > StableAfter) =>
                 EtcdExitDiagnosis.Good,
-            _ => OfLog(
-                ContainerLogReader.ReadLastLines(paths.At(exit.LogPath), EtcdCorruptionMessages.LinesToRead),
-                run.LastExit.ContainerId
-            ),
+            _ => OfLog(ContainerLog.ReadLastLines(paths.At(exit.LogPath), EtcdCorruptionMessages.LinesToRead), run.LastExit.ContainerId),
         };
     }
 
     private static EtcdExitDiagnosis OfLog(IReadOnlyList<string> lines, string containerId) =>
-        EtcdCorruptionMessages.Find(lines) is { } damage ? new(EtcdDataDirectoryRejection.DamagedData, damage)
+        EtcdCorruptionMessages.Find(lines) is { } damage ? new(EtcdStartRefusal.DamagedData, damage)
         : HashMismatchLogParser.AppearIn(lines)
-            ? new(EtcdDataDirectoryRejection.InconsistentData, ContainerId: containerId, OwnHash: HashMismatchLogParser.OwnHash(lines))
+            ? new(EtcdStartRefusal.InconsistentData, ContainerId: containerId, OwnHash: HashMismatchLogParser.OwnHash(lines))
         : EtcdExitDiagnosis.Good;
 }

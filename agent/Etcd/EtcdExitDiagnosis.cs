@@ -8,11 +8,11 @@ namespace Cpctl.Agent.Etcd;
 /// <param name="Damage">The log line in which etcd reported damaged data.</param>
 /// <param name="OwnHash">The hash of its own data that etcd logged when it differed from a peer's.</param>
 internal sealed record EtcdExitDiagnosis(
-    EtcdDataDirectoryRejection Refusal,
+    EtcdStartRefusal Refusal,
     string? Damage = null,
     string? ContainerId = null,
-    EtcdHashKvResult? OwnHash = null
+    EtcdHash? OwnHash = null
 )
 {
-    public static EtcdExitDiagnosis Good { get; } = new(EtcdDataDirectoryRejection.None);
+    public static EtcdExitDiagnosis Good { get; } = new(EtcdStartRefusal.None);
 }

@@ -9,7 +9,7 @@ namespace Cpctl.Agent.Etcd;
 /// Stops etcd as soon as its pending writes are done. Used when the API server can't be redirected to another member. After SIGTERM etcd
 /// accepts no new requests but waits for watches, which never end, so the cluster would otherwise stall for the whole grace period.
 /// </summary>
-/// <param name="stop">As <see cref="ICriClient.StopContainerAsync"/>.</param>
+/// <param name="stop">As <see cref="ICri.StopContainerAsync"/>.</param>
 /// <param name="readMetrics">The member's metrics as Prometheus text; null when it does not answer.</param>
 internal sealed class EtcdGracefulStop(
     Func<string, TimeSpan, CancellationToken, Task> stop,
@@ -26,7 +26,7 @@ internal sealed class EtcdGracefulStop(
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(EtcdManifest.GracePeriodSeconds);
 
     /// <summary>Creates an instance that reads pending writes from the local etcd's metrics, served until etcd exits.</summary>
-    public static EtcdGracefulStop OfNode(ICriClient cri, TimeProvider time) => new(cri.StopContainerAsync, ReadLocalMetricsAsync, time);
+    public static EtcdGracefulStop OfNode(ICri cri, TimeProvider time) => new(cri.StopContainerAsync, ReadLocalMetricsAsync, time);
 
     /// <summary>Stops the etcd container once its pending writes are done, and returns when it has stopped.</summary>
     /// <exception cref="CriException">The container runtime does not answer.</exception>
@@ -49,7 +49,7 @@ internal sealed class EtcdGracefulStop(
 
     private static async Task<string?> ReadLocalMetricsAsync(CancellationToken cancellationToken)
     {
-        using var http = NetworkConnector.Current.Client(new SocketsHttpHandler { UseProxy = false }, Grace);
+        using var http = Network.Current.Client(new SocketsHttpHandler { UseProxy = false }, Grace);
         try
         {
             return await http.GetStringAsync(new Uri($"http://127.0.0.1:{ComponentPorts.EtcdMetrics}/metrics"), cancellationToken);

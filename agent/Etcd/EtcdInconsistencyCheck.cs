@@ -17,7 +17,7 @@ internal sealed class EtcdInconsistencyCheck(EtcdClientPool pool, TimeProvider t
 
     /// <summary>Decides whether this member or its peers have the wrong data; Unknown when no quorum answers.</summary>
     public async Task<CorruptionDiagnosis> JudgeAsync(
-        EtcdClusterView view,
+        ClusterView view,
         ulong own,
         EtcdExitDiagnosis end,
         CancellationToken cancellationToken

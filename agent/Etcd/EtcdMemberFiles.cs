@@ -36,7 +36,7 @@ internal sealed class EtcdMemberFiles(NodePaths paths, NodeIdentity node, TimePr
     /// <summary>
     /// The etcd identity (cluster id, member id, peers) with which this node joins; null while the member list has no entry for it.
     /// </summary>
-    public MemberIdentity? Invitation(EtcdClusterView view, long epoch) =>
+    public MemberIdentity? Invitation(ClusterView view, long epoch) =>
         MemberIdentity.Joining(new MemberList(view.ClusterId, [.. view.Members.Select(member => member.Info)]), node.Name, PeerUrl, epoch);
 
     /// <summary>
@@ -46,7 +46,7 @@ internal sealed class EtcdMemberFiles(NodePaths paths, NodeIdentity node, TimePr
     /// <param name="room">The other members' temporarily raised quota. Without it, this member would raise a cluster-wide NOSPACE
     /// alarm.</param>
     /// <exception cref="InvalidOperationException">The cluster has no member for this node.</exception>
-    public void WriteIdentity(EtcdClusterView view, long epoch, long? room = null)
+    public void WriteIdentity(ClusterView view, long epoch, long? room = null)
     {
         var data = Data;
         if (data.HasLog && data.TryReadStamp() is { MemberId: { } member } stamp && EtcdMemberListStateRule.Remembers(view, stamp))

@@ -12,7 +12,7 @@ internal static class EtcdMemberListStateRule
     /// <param name="identity">membership.json, if there is one.</param>
     /// <param name="peerUrl">This node's peer URL.</param>
     /// <param name="epoch">The cluster's last known epoch from the API, a number that each restore or recovery increases.</param>
-    public static EtcdMemberListState Of(EtcdClusterView view, MemberIdentity? identity, string peerUrl, long epoch)
+    public static EtcdMemberListState Of(ClusterView view, MemberIdentity? identity, string peerUrl, long epoch)
     {
         if (!view.IsLinearizable)
             return EtcdMemberListState.Unknown;
@@ -38,15 +38,15 @@ internal static class EtcdMemberListStateRule
     /// Whether a node that has lost membership.json may reuse the etcd member id stored in its data directory. If a quorum answers, it must
     /// still list that member. Without a quorum the id is trusted, because a single-node cluster could not recover otherwise.
     /// </summary>
-    public static bool Remembers(EtcdClusterView view, DataDirectoryOwner? stamp) =>
-        EtcdIdFormatter.TryParse(stamp?.MemberId, out var id)
+    public static bool Remembers(ClusterView view, DataDirectoryOwner? stamp) =>
+        MemberId.TryParse(stamp?.MemberId, out var id)
         && (
             !view.IsLinearizable
-            || (EtcdIdFormatter.TryParse(stamp?.ClusterId, out var cluster) && cluster == view.ClusterId && view.Find(id) is not null)
+            || (MemberId.TryParse(stamp?.ClusterId, out var cluster) && cluster == view.ClusterId && view.Find(id) is not null)
         );
 
-    public static ulong? IdOf(MemberIdentity? identity) => EtcdIdFormatter.TryParse(identity?.MemberId, out var id) ? id : null;
+    public static ulong? IdOf(MemberIdentity? identity) => MemberId.TryParse(identity?.MemberId, out var id) ? id : null;
 
-    private static bool IsOtherCluster(EtcdClusterView view, MemberIdentity identity) =>
-        EtcdIdFormatter.TryParse(identity.ClusterId, out var cluster) && cluster != view.ClusterId;
+    private static bool IsOtherCluster(ClusterView view, MemberIdentity identity) =>
+        MemberId.TryParse(identity.ClusterId, out var cluster) && cluster != view.ClusterId;
 }

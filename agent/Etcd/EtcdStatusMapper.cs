@@ -8,7 +8,7 @@ namespace Cpctl.Agent.Etcd;
 internal static class EtcdStatusMapper
 {
     /// <param name="received">Returns how many bytes of the database a joining etcd member has received so far.</param>
-    public static EtcdNodeStatus Node(EtcdClusterView view, MemberIdentity? identity, string peerUrl, long epoch, Func<long> received)
+    public static EtcdNodeStatus Node(ClusterView view, MemberIdentity? identity, string peerUrl, long epoch, Func<long> received)
     {
         var own = EtcdMemberListStateRule.IdOf(identity) is { } id ? view.Find(id)?.Status : null;
         return new EtcdNodeStatus

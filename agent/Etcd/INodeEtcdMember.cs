@@ -10,11 +10,7 @@ internal interface INodeEtcdMember
     /// <summary>Reads the local etcd member's files and queries all members. An unreachable member causes no exception.</summary>
     /// <param name="pods">The node's pods. The exit code of etcd's container tells why etcd did not start.</param>
     /// <param name="hints">Endpoints and cluster state from the API and the state file, in addition to those in the member's files.</param>
-    Task<ObservedEtcdMember> ObserveAsync(
-        IReadOnlyList<ObservedStaticPod> pods,
-        EtcdObserverInputs hints,
-        CancellationToken cancellationToken
-    );
+    Task<ObservedEtcdMember> ObserveAsync(IReadOnlyList<RuntimePod> pods, EtcdObserverInputs hints, CancellationToken cancellationToken);
 
     /// <summary>The cluster as last observed, for reports; null when no member answered.</summary>
     EtcdClusterStatus? Cluster { get; }

@@ -25,7 +25,7 @@ internal sealed class NodeEtcdMember : INodeEtcdMember, IDisposable
     private readonly NodeIdentity _node;
     private readonly EtcdMemberFiles _files;
     private readonly EtcdClientPool _pool;
-    private readonly EtcdClusterObserver _observer;
+    private readonly ClusterObserver _observer;
     private readonly EtcdClientPool _epochProbePool;
     private readonly ClusterEpochProbe _epochProbe;
     private readonly EtcdExitCauseReader _exits;
@@ -34,19 +34,19 @@ internal sealed class NodeEtcdMember : INodeEtcdMember, IDisposable
     private readonly TemporaryQuotaPoller _rooms;
     private readonly EtcdMetrics _metrics;
     private readonly TimeProvider _time;
-    private EtcdClusterView _view = EtcdClusterView.Unknown("not asked yet");
+    private ClusterView _view = ClusterView.Unknown("not asked yet");
     private EtcdObserverInputs _hints = new([], 1, false);
     private TemporaryQuotaState? _room;
     private DateTimeOffset _lastHealthy = DateTimeOffset.MinValue;
 
-    public NodeEtcdMember(NodePaths paths, NodeIdentity node, ICriClient cri, EtcdMetrics metrics, TimeProvider time)
+    public NodeEtcdMember(NodePaths paths, NodeIdentity node, ICri cri, EtcdMetrics metrics, TimeProvider time)
     {
         _paths = paths;
         _node = node;
         _time = time;
         _files = new EtcdMemberFiles(paths, node, time);
         _pool = new EtcdClientPool(EtcdCredentialFiles.Agent(paths));
-        _observer = new EtcdClusterObserver(_pool);
+        _observer = new ClusterObserver(_pool);
         _epochProbePool = new EtcdClientPool(EtcdCredentialFiles.Agent(paths), EpochProbeTimeouts);
         _epochProbe = new ClusterEpochProbe(_epochProbePool, time);
         _exits = new EtcdExitCauseReader(paths, cri, time);
@@ -63,7 +63,7 @@ internal sealed class NodeEtcdMember : INodeEtcdMember, IDisposable
     public IReadOnlyList<string> Endpoints => _view.IsLinearizable ? [.. _view.Members.SelectMany(member => member.Info.ClientUrls)] : [];
 
     public async Task<ObservedEtcdMember> ObserveAsync(
-        IReadOnlyList<ObservedStaticPod> pods,
+        IReadOnlyList<RuntimePod> pods,
         EtcdObserverInputs hints,
         CancellationToken cancellationToken
     )
@@ -103,7 +103,7 @@ internal sealed class NodeEtcdMember : INodeEtcdMember, IDisposable
             Refusal = end.Refusal,
             Damage = end.Damage,
             Content =
-                end.Refusal == EtcdDataDirectoryRejection.InconsistentData && id is { } judged
+                end.Refusal == EtcdStartRefusal.InconsistentData && id is { } judged
                     ? await _judge.JudgeAsync(_view, judged, end, cancellationToken)
                     : null,
             HasNoMajority = _view.HasNoMajority,
@@ -111,9 +111,7 @@ internal sealed class NodeEtcdMember : INodeEtcdMember, IDisposable
             IsLeader = own is not null && _view.Leader?.Id == own.Id,
             HasOtherVoters = id is { } self && _view.SuccessorOf(self) is not null,
             Backends = [.. Backends(id)],
-            Gate = id is { } member
-                ? QuorumRules.MayRestart(_view, member, hints.AllowOutage)
-                : DisruptionCheckResult.Allow("it is not a member"),
+            Gate = id is { } member ? QuorumRules.MayRestart(_view, member, hints.AllowOutage) : GateDecision.Allow("it is not a member"),
             RestartWithRoom = own is { IsHealthy: true } ? RestartWithRoom(own.Id, identity?.RoomBytes) : null,
             IsFull = _view.Alarms.Any(alarm => alarm.Kind == EtcdAlarmKind.NoSpace),
             BootstrapMemberLeads = _view.Leader?.Info.Name == MembershipRequests.BootstrapName,
@@ -202,7 +200,7 @@ internal sealed class NodeEtcdMember : INodeEtcdMember, IDisposable
             .Select(voter => voter.Info.ClientUrl)
             .OfType<string>();
 
-    private async Task<EtcdClusterView> ObserveClusterAsync(
+    private async Task<ClusterView> ObserveClusterAsync(
         MemberIdentity? identity,
         EtcdObserverInputs hints,
         CancellationToken cancellationToken
@@ -215,7 +213,7 @@ internal sealed class NodeEtcdMember : INodeEtcdMember, IDisposable
             var (choice, view) = await _epochProbe.ObserveAsync(
                 _observer,
                 EndpointsToAsk(identity, hints),
-                EtcdIdFormatter.TryParse(identity?.ClusterId, out var own) ? own : null,
+                MemberId.TryParse(identity?.ClusterId, out var own) ? own : null,
                 identity?.Epoch ?? hints.Epoch,
                 cancellationToken
             );
@@ -225,7 +223,7 @@ internal sealed class NodeEtcdMember : INodeEtcdMember, IDisposable
         catch (Exception e) when (e is IOException or InvalidDataException or UnauthorizedAccessException)
         {
             // Missing or broken certificates are reissued within a minute; until then the cluster's state is unknown.
-            return EtcdClusterView.Unknown(e.Message);
+            return ClusterView.Unknown(e.Message);
         }
     }
 

@@ -11,7 +11,7 @@ namespace Cpctl.Agent.Etcd;
 /// <summary>
 /// Removes a first install's temporary etcd once its member has left the cluster. Used by the agent too, if the installer died.
 /// </summary>
-public sealed class TemporaryEtcdCleaner(NodePaths paths, NodeIdentity node, ICriClient cri, TimeProvider time)
+public sealed class TemporaryEtcdCleaner(NodePaths paths, NodeIdentity node, ICri cri, TimeProvider time)
 {
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(100);
 
@@ -46,7 +46,7 @@ public sealed class TemporaryEtcdCleaner(NodePaths paths, NodeIdentity node, ICr
     public async Task<bool> RemoveAsync(CancellationToken cancellationToken)
     {
         using var pool = new EtcdClientPool(EtcdCredentialFiles.Agent(paths));
-        if (!IsGone(await new EtcdClusterObserver(pool).ObserveAsync([EtcdUrls.Local], cancellationToken), node))
+        if (!IsGone(await new ClusterObserver(pool).ObserveAsync([EtcdUrls.Local], cancellationToken), node))
             return false;
 
         Forget();
@@ -56,7 +56,7 @@ public sealed class TemporaryEtcdCleaner(NodePaths paths, NodeIdentity node, ICr
     }
 
     /// <summary>Whether a quorum confirms that the temporary member of <paramref name="node"/> is not in the member list.</summary>
-    internal static bool IsGone(EtcdClusterView view, NodeIdentity node) =>
+    internal static bool IsGone(ClusterView view, NodeIdentity node) =>
         view.IsLinearizable
         && !view.Members.Any(member => member.Info.Name == MembershipRequests.BootstrapName)
         && view.FindByPeerUrl(EtcdUrls.BootstrapPeer(node.Ip)) is null;

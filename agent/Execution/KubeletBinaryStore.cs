@@ -8,7 +8,7 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.Agent.Execution;
 
 /// <summary>Manages kubelet binaries extracted from images. The previous one is kept, so that falling back needs no registry.</summary>
-internal sealed class KubeletBinaryStore(NodePaths paths, ICriClient cri, IImageContentReader content, TimeProvider time)
+internal sealed class KubeletBinaryStore(NodePaths paths, ICri cri, IImageContentReader content, TimeProvider time)
 {
     /// <summary>The paths at which an image may contain the kubelet, in the order in which they are searched.</summary>
     private static readonly string[] Places = ["/usr/local/bin/kubelet", "/usr/bin/kubelet", "/kubelet"];

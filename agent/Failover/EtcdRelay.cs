@@ -27,7 +27,7 @@ internal sealed class EtcdRelay : IDisposable
     private EtcdRelay(IReadOnlyList<Uri> backends, EtcdRelayTls tls, TimeProvider time)
     {
         (_backends, _tls, _time) = (backends, tls, time);
-        Port = AgentOperatingSystem.Current.OpenProxy(0, () => backends, Listen, _end.Token);
+        Port = AgentHost.Current.OpenProxy(0, () => backends, Listen, _end.Token);
     }
 
     public int Port { get; }

@@ -7,7 +7,7 @@ namespace Cpctl.Agent.Failover;
 /// During a first install, redirects the API server to a temporary etcd, because the node's permanent etcd member is not a voter yet. The
 /// installer or the agent removes the redirect once the permanent member is etcd's leader.
 /// </summary>
-public sealed class TemporaryEtcdRedirect(ICriClient cri, string nodeName, TimeProvider time)
+public sealed class TemporaryEtcdRedirect(ICri cri, string nodeName, TimeProvider time)
 {
     private readonly NftCli _nft = new(["nft"], time);
     private readonly ExitedContainerCleanup _exited = new(cri, nodeName);

@@ -15,12 +15,7 @@ namespace Cpctl.Agent.Grants;
 /// </summary>
 /// <param name="gate">Null on a worker, which has no etcd member and needs no grant.</param>
 /// <param name="endpoints">The known client URLs of the etcd members.</param>
-internal sealed class NodeDisruptionGate(
-    string node,
-    IAgentClusterClient api,
-    DisruptionGateClient? gate,
-    Func<IReadOnlyList<string>> endpoints
-) : IDisposable
+internal sealed class NodeDisruptionGate(string node, IAgentApi api, GateClient? gate, Func<IReadOnlyList<string>> endpoints) : IDisposable
 {
     /// <summary>Serializes the permission checks, because the main loop and the machine controller share one client.</summary>
     private readonly SemaphoreSlim _oneAtATime = new(1);
@@ -67,7 +62,7 @@ internal sealed class NodeDisruptionGate(
             == grant.Operation switch
             {
                 DisruptionKinds.Restart => spec.Restart?.Id,
-                DisruptionKinds.Reboot => spec.Drain?.State == NodeDrainProgress.Done ? spec.Reboot?.Id : null,
+                DisruptionKinds.Reboot => spec.Drain?.State == NodeDrain.Done ? spec.Reboot?.Id : null,
                 _ => spec.PoolMachine?.Id,
             };
 

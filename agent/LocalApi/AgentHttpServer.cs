@@ -18,7 +18,7 @@ namespace Cpctl.Agent.LocalApi;
 /// </summary>
 internal sealed class AgentHttpServer(
     NodePaths paths,
-    AgentStatusCache view,
+    AgentStatusView view,
     Func<string> metrics,
     Action leave,
     Func<bool, string?> undo,
@@ -49,7 +49,7 @@ internal sealed class AgentHttpServer(
             case ("GET", "/status"):
                 return Task.FromResult(
                     view.Current is { } report
-                        ? HttpReply.Json(JsonSerializer.SerializeToUtf8Bytes(report, NodeReportJson.Default.AgentNodeReport))
+                        ? HttpReply.Json(JsonSerializer.SerializeToUtf8Bytes(report, NodeReportJson.Default.NodeReport))
                         : HttpReply.Text(503, view.WhyNoReport)
                 );
             case ("POST", "/leave"):

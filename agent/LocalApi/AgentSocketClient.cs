@@ -25,12 +25,12 @@ public sealed class AgentSocketClient : IDisposable
     internal AgentSocketClient(NodePaths paths, TimeSpan limit)
     {
         _socket = paths.AgentSocket;
-        _http = NetworkConnector.Current.Client(UnixSocketHandler.To(_socket), limit);
+        _http = Network.Current.Client(UnixSocketHandler.To(_socket), limit);
         _http.BaseAddress = new Uri("http://agent");
     }
 
     /// <exception cref="CpctlException">No agent answers (exit code 4), or not as expected (1).</exception>
-    public async Task<AgentNodeReport> StatusAsync(CancellationToken cancellationToken)
+    public async Task<NodeReport> StatusAsync(CancellationToken cancellationToken)
     {
         var body = await SendAsync(HttpMethod.Get, "/status", cancellationToken);
         return Parse(body);
@@ -38,7 +38,7 @@ public sealed class AgentSocketClient : IDisposable
 
     /// <summary>
     /// Asks the agent to have this node's etcd member removed. The agent repeats the request to the operator until the member is gone;
-    /// <see cref="AgentNodeReport.Node"/>'s <c>status.phase</c> is then "Left".
+    /// <see cref="NodeReport.Node"/>'s <c>status.phase</c> is then "Left".
     /// </summary>
     /// <exception cref="CpctlException">As <see cref="StatusAsync"/>.</exception>
     public Task LeaveAsync(CancellationToken cancellationToken) => SendAsync(HttpMethod.Post, "/leave", cancellationToken);
@@ -86,7 +86,7 @@ public sealed class AgentSocketClient : IDisposable
     {
         try
         {
-            await NetworkConnector.Current.ProbeSocketAsync(_socket, cancellationToken);
+            await Network.Current.ProbeSocketAsync(_socket, cancellationToken);
             return true;
         }
         catch (SocketException)
@@ -124,12 +124,11 @@ public sealed class AgentSocketClient : IDisposable
         }
     }
 
-    private static AgentNodeReport Parse(byte[] body)
+    private static NodeReport Parse(byte[] body)
     {
         try
         {
-            return JsonSerializer.Deserialize(body, NodeReportJson.Default.AgentNodeReport)
-                ?? throw new JsonException("the answer is empty");
+            return JsonSerializer.Deserialize(body, NodeReportJson.Default.NodeReport) ?? throw new JsonException("the answer is empty");
         }
         catch (JsonException e)
         {

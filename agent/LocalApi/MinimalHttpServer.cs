@@ -29,12 +29,7 @@ public sealed partial class MinimalHttpServer(
     /// On cancellation. The method never returns normally, so a caller that retries can't mistake cancellation for a failure.
     /// </exception>
     public Task RunAsync(EndPoint address, Action opened, CancellationToken cancellationToken) =>
-        AgentOperatingSystem.Current.ListenAsync(
-            address,
-            opened,
-            connection => ServeAsync(connection, cancellationToken),
-            cancellationToken
-        );
+        AgentHost.Current.ListenAsync(address, opened, connection => ServeAsync(connection, cancellationToken), cancellationToken);
 
     /// <summary>Answers one request, and closes the connection.</summary>
     internal async Task ServeAsync(Stream connection, CancellationToken cancellationToken)

@@ -9,5 +9,5 @@ namespace Cpctl.Agent.LocalApi;
     RespectNullableAnnotations = true,
     GenerationMode = JsonSourceGenerationMode.Metadata
 )]
-[JsonSerializable(typeof(AgentNodeReport))]
+[JsonSerializable(typeof(NodeReport))]
 internal sealed partial class NodeReportJson : JsonSerializerContext;

@@ -13,7 +13,7 @@ namespace Cpctl.Agent.LostObjects;
 /// The object is rebuilt only while the node is an etcd voter, because a deliberate removal deletes the etcd member first.
 /// </summary>
 /// <param name="observe">Reads etcd's member list through a quorum.</param>
-public sealed class ControlPlaneNodeRebuilder(NodePaths paths, NodeIdentity node, Func<CancellationToken, Task<EtcdClusterView>> observe)
+public sealed class ControlPlaneNodeRebuilder(NodePaths paths, NodeIdentity node, Func<CancellationToken, Task<ClusterView>> observe)
 {
     public string Name => node.Name;
 
@@ -49,8 +49,6 @@ public sealed class ControlPlaneNodeRebuilder(NodePaths paths, NodeIdentity node
     private async Task<bool> IsEvictedAsync(IKubernetesClient client, CancellationToken cancellationToken)
     {
         using var key = SealingKey.LoadOrCreate(paths);
-        return (await new EvictedNodeStore(client).ListAsync(cancellationToken)).Any(evicted =>
-            evicted.Sealing == key.PublicKey.Fingerprint
-        );
+        return (await new EvictedNodes(client).ListAsync(cancellationToken)).Any(evicted => evicted.Sealing == key.PublicKey.Fingerprint);
     }
 }

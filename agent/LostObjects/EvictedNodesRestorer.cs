@@ -22,7 +22,7 @@ public sealed partial class EvictedNodesRestorer(
 
     public async Task EnsureAsync(CancellationToken cancellationToken)
     {
-        var listed = await new EvictedNodeStore(client).TryListAsync(cancellationToken);
+        var listed = await new EvictedNodes(client).TryListAsync(cancellationToken);
         if (Lost(listed, file.Read()).Count > 0)
             await administrate(admin => RestoreAsync(admin, cancellationToken));
         else if (listed is not null)
@@ -43,11 +43,11 @@ public sealed partial class EvictedNodesRestorer(
     /// </summary>
     private async Task RestoreAsync(IKubernetesClient admin, CancellationToken cancellationToken)
     {
-        var lost = Lost(await new EvictedNodeStore(admin).TryListAsync(cancellationToken), file.Read());
+        var lost = Lost(await new EvictedNodes(admin).TryListAsync(cancellationToken), file.Read());
         if (lost.Count == 0)
             return;
         foreach (var node in lost)
-            await new EvictedNodeStore(admin).PutAsync(node, cancellationToken);
+            await new EvictedNodes(admin).PutAsync(node, cancellationToken);
         LogRestored(logger, string.Join(", ", lost.Select(node => node.Name)));
     }
 

@@ -17,7 +17,7 @@ internal static class MachineChangeApprovalRule
         spec.PoolMachine is { } given && node.IsCommitted && IsApproved(given.Id, spec, node);
 
     public static bool MayReboot(ControlPlaneNodeSpec spec, NodeObservation node) =>
-        spec is { Reboot: { } reboot, Drain.State: NodeDrainProgress.Done } && IsApproved(reboot.Id, spec, node);
+        spec is { Reboot: { } reboot, Drain.State: NodeDrain.Done } && IsApproved(reboot.Id, spec, node);
 
     /// <summary>
     /// Whether the machine configuration or reboot with this id may start. A control-plane node needs the operator's approval. The agent

@@ -18,7 +18,7 @@ namespace Cpctl.Agent.Machine;
 internal sealed class MachineHealthCheck(
     string nodeName,
     ManifestDirectory manifests,
-    AgentStatusCache view,
+    AgentStatusView view,
     Func<IKubernetesClient> connect,
     Func<CancellationToken, Task<NodeCapacity?>> readRoom,
     TimeProvider time

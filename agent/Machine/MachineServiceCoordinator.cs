@@ -20,8 +20,8 @@ namespace Cpctl.Agent.Machine;
 internal sealed class MachineServiceCoordinator(
     NodePaths paths,
     NodeIdentity identity,
-    IAgentClusterClient api,
-    AgentStatusCache view,
+    IAgentApi api,
+    AgentStatusView view,
     MachineHealthCheck proof,
     NodeDisruptionGate gate,
     Action changed,
@@ -67,7 +67,7 @@ internal sealed class MachineServiceCoordinator(
     /// </summary>
     internal void Resume()
     {
-        _request = MachineServiceStateStore.Request(paths, new NodeFileRepairer(paths, time, _ => { }));
+        _request = MachineServiceStateStore.Request(paths, new FileRepair(paths, time, _ => { }));
         proof.End();
     }
 

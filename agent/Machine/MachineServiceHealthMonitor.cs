@@ -70,15 +70,14 @@ internal sealed class MachineServiceHealthMonitor(NodePaths paths, FailureTracke
         else
             failures.Succeeded(Activity);
 
-        var stored = NodeFileRepairer.TryLoad(() => MachineJson.Load(paths.MachineReportFile, MachineJson.Default.MachineServiceReport));
+        var stored = FileRepair.TryLoad(() => MachineJson.Load(paths.MachineReportFile, MachineJson.Default.MachineServiceReport));
         if (stored?.SpareProblem is { } why)
-            failures.Notice(SpareActivity, new FailingActivityStatus { Error = why, Remedy = NodeFileRepairer.SpareRemedy });
+            failures.Notice(SpareActivity, new FailingActivityStatus { Error = why, Remedy = FileRepair.SpareRemedy });
         else
             failures.Succeeded(SpareActivity);
     }
 
-    private static string Describe(MachineServiceSlowOperation work) =>
-        $"{work.What} has not finished after {GoDuration.Format(work.Elapsed)}";
+    private static string Describe(MachineServiceSlowWork work) => $"{work.What} has not finished after {GoDuration.Format(work.Elapsed)}";
 
     /// <summary>How long a file has not been written, by the monotonic clock: the wall clock may jump.</summary>
     private TimeSpan Unchanged(string file, ref (DateTime Written, long Seen) last)

@@ -23,7 +23,7 @@ internal sealed class AgentLoop(
     StagedRevisionProvider revisions,
     NodeObserver observer,
     StepExecutor executor,
-    IAgentClusterClient api,
+    IAgentApi api,
     NodeStatusReporter statusReporter,
     WakeupSignal wakeup,
     TimeProvider time,
@@ -115,14 +115,14 @@ internal sealed class AgentLoop(
     {
         if (parts.Memory.State.Effective is not { } number)
         {
-            statusReporter.Observed(null, ConditionWaitTimerKeys.ForOthers("the operator has not assigned a revision yet"));
+            statusReporter.Observed(null, WaitTimerKeys.ForOthers("the operator has not assigned a revision yet"));
             return null;
         }
 
         if (await revisions.TryGetAsync(number, cancellationToken) is not { } target)
         {
             var why = $"revision {number} is not on this node and can't be fetched from the API server: {revisions.Problem}";
-            statusReporter.Observed(null, ConditionWaitTimerKeys.ForOthers(why));
+            statusReporter.Observed(null, WaitTimerKeys.ForOthers(why));
             return null;
         }
 
@@ -163,7 +163,7 @@ internal sealed class AgentLoop(
         _clock.Succeeded();
 
         // Poll slowly while an old API server drains: that takes a minute, and each poll sends requests to the API server and etcd.
-        var drains = step is ApplyStep.Wait { Key: ConditionWaitTimerKeys.Others, Component: ComponentNames.ApiServer };
+        var drains = step is ApplyStep.Wait { Key: WaitTimerKeys.Others, Component: ComponentNames.ApiServer };
         var isSlow = drains || node.IsCommitted || node.MissingImages.Count > 0 || node.Room is not null;
         var pause = outcome switch
         {
@@ -340,7 +340,7 @@ internal sealed class AgentLoop(
         }
 
         if (_step is ApplyStep.PullImage pull)
-            _clock.WaitFor(ConditionWaitTimerKeys.Image(pull.Image));
+            _clock.WaitFor(WaitTimerKeys.Image(pull.Image));
 
         return pause;
     }

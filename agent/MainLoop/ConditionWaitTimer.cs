@@ -55,7 +55,7 @@ internal sealed class ConditionWaitTimer(TimeProvider time)
         _current = key;
 
         // Any other wait resets the minReady timer, because the node must be healthy without interruption.
-        if (key != ConditionWaitTimerKeys.Settled)
-            _waited.Remove(ConditionWaitTimerKeys.Settled);
+        if (key != WaitTimerKeys.Settled)
+            _waited.Remove(WaitTimerKeys.Settled);
     }
 }

@@ -20,7 +20,7 @@ internal sealed record NodeDependencies
 
     public required ManifestDirectory Manifests { get; init; }
 
-    public required ICriClient Cri { get; init; }
+    public required ICri Cri { get; init; }
 
     public required INodeCredentialsPreparer Preparation { get; init; }
 

@@ -17,7 +17,7 @@ internal sealed class NodeStatusReporter(
     NodeIdentity identity,
     NodeDependencies parts,
     BackgroundStatusSender reporter,
-    AgentStatusCache view,
+    AgentStatusView view,
     NodeEventRecorder progress,
     AgentStatusSources agent,
     TimeProvider time,
@@ -57,7 +57,7 @@ internal sealed class NodeStatusReporter(
             BootId = _bootId,
             Role = _role,
             Signers = parts.Preparation.Signers,
-            RegistriesId = RegistrySettingsRollout.IdOf(parts.Memory.State.Registries, parts.Memory.State.CredentialsVersion),
+            RegistriesId = RegistryRollout.IdOf(parts.Memory.State.Registries, parts.Memory.State.CredentialsVersion),
             FailedRegistriesId = parts.Memory.FailedRegistries?.Id,
             RegistryProblem = parts.Memory.FailedRegistries?.Reason ?? parts.Registries.Problem,
             Operator = agent.Operator(),
@@ -72,7 +72,7 @@ internal sealed class NodeStatusReporter(
         var waiting = (step as ApplyStep.Wait)?.Reason;
         view.Observation = node;
         view.Update(
-            new AgentNodeReport
+            new NodeReport
             {
                 Time = time.GetUtcNow(),
                 Node = new ControlPlaneNode
@@ -90,7 +90,7 @@ internal sealed class NodeStatusReporter(
                 ApiProblem = reporter.Problem,
                 Waiting = waiting,
                 Etcd = parts.ControlPlane?.Etcd.Cluster,
-                Journal = parts.Journal.Newest(AgentStatusCache.JournalLines),
+                Journal = parts.Journal.Newest(AgentStatusView.JournalLines),
             }
         );
         if (waiting is not null && waiting != _lastWait)
@@ -190,6 +190,6 @@ internal sealed record AgentStatusSources(
     /// </summary>
     public Func<StatusFieldAge?[]> Ages { get; init; } = () => [];
 
-    /// <inheritdoc cref="AgentOperatingSystem.CgroupVersion"/>
-    public int? CgroupVersion { get; } = AgentOperatingSystem.Current.CgroupVersion;
+    /// <inheritdoc cref="AgentHost.CgroupVersion"/>
+    public int? CgroupVersion { get; } = AgentHost.Current.CgroupVersion;
 }

@@ -19,12 +19,7 @@ internal sealed class RegistryCredentialsUpdater(NodeDependencies parts, TimePro
 
     /// <param name="isUrgent">Whether to apply the credentials at once, without waiting for the rollout and without a test pull.</param>
     /// <returns>Why the node keeps its current credentials; null if it has taken the new ones, or waits for its turn.</returns>
-    public async Task<string?> FollowAsync(
-        PendingRegistryCredentials offered,
-        bool isTurn,
-        bool isUrgent,
-        CancellationToken cancellationToken
-    )
+    public async Task<string?> FollowAsync(PendingCredentials offered, bool isTurn, bool isUrgent, CancellationToken cancellationToken)
     {
         var kubelet = new KubeletRegistryCredentials(parts.Paths, time);
         try

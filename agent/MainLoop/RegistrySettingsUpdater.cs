@@ -11,17 +11,11 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Agent.MainLoop;
 
 /// <summary>
-/// Applies changed registry credentials, mirrors and CAs to this node when their rollout (<see cref="RegistrySettingsRollout"/>) reaches
+/// Applies changed registry credentials, mirrors and CAs to this node when their rollout (<see cref="RegistryRollout"/>) reaches
 /// it. The new settings are tested with image pulls, and given up if those fail. A new node, or a node that can't pull an image that it
 /// needs, applies them at once.
 /// </summary>
-internal sealed class RegistrySettingsUpdater(
-    string nodeName,
-    NodeDependencies parts,
-    IAgentClusterClient api,
-    TimeProvider time,
-    ILogger logger
-)
+internal sealed class RegistrySettingsUpdater(string nodeName, NodeDependencies parts, IAgentApi api, TimeProvider time, ILogger logger)
 {
     private readonly RegistryCredentialsUpdater _credentials = new(parts, time, logger);
     private bool _waitsForImage;
@@ -40,14 +34,14 @@ internal sealed class RegistrySettingsUpdater(
 
         var (cluster, registries) = (api.ControlPlane, api.Registries);
         var offered = memory.PendingCredentials ?? new(memory.State.CredentialsVersion, null);
-        var id = RegistrySettingsRollout.IdOf(registries?.Text, offered.Version);
+        var id = RegistryRollout.IdOf(registries?.Text, offered.Version);
         var retry = cluster?.Metadata.Annotations?.GetValueOrDefault(BatchRolloutSummary.RetryAnnotation);
-        var isCurrent = id == RegistrySettingsRollout.IdOf(present, memory.State.CredentialsVersion);
+        var isCurrent = id == RegistryRollout.IdOf(present, memory.State.CredentialsVersion);
         if (id is not null && (isCurrent || (memory.FailedRegistries?.Id, memory.FailedRegistries?.Retry) != (id, retry)))
             memory.FailedRegistries = null;
 
         var isTurn =
-            cluster is not null && id is not null && memory.FailedRegistries is null && RegistrySettingsRollout.IsTurnOf(nodeName, cluster);
+            cluster is not null && id is not null && memory.FailedRegistries is null && RegistryRollout.IsTurnOf(nodeName, cluster);
         if (offered.Version != memory.State.CredentialsVersion)
         {
             var isUrgent = present is null || _waitsForImage;
@@ -82,7 +76,7 @@ internal sealed class RegistrySettingsUpdater(
     /// <summary>Tests new registry settings with image pulls. Returns why they do not work; null if they do.</summary>
     private async Task<string?> TryAsync(NodeImageRegistries present, NodeImageRegistries wanted, CancellationToken cancellationToken)
     {
-        var proof = new RegistrySettingsPullCheck(parts.Cri, new ImagePuller(parts.Cri, parts.Paths.RegistryCredentialsFile), time);
+        var proof = new RegistryPullTest(parts.Cri, new ImagePuller(parts.Cri, parts.Paths.RegistryCredentialsFile), time);
         var samples = await proof.SamplesAsync(present.Merge(), wanted.Merge(), cancellationToken);
         await parts.Registries.KeepAsync(wanted, cancellationToken);
         return parts.Registries.HasFailed ? parts.Registries.Problem : await proof.FailureAsync(samples, cancellationToken);

@@ -6,7 +6,7 @@ using Cpctl.NodeLocal.Cri;
 namespace Cpctl.Agent.MainLoop;
 
 /// <summary>Describes why a revision failed: the component, its container's exit code and last log lines.</summary>
-internal sealed class RevisionFailureDescriber(ICriClient cri, NodePaths paths)
+internal sealed class RevisionFailureDescriber(ICri cri, NodePaths paths)
 {
     private const int LogLines = 10;
 
@@ -25,7 +25,7 @@ internal sealed class RevisionFailureDescriber(ICriClient cri, NodePaths paths)
         return text.Length <= MaxCharacters ? text.ToString() : string.Concat(text.ToString().AsSpan(0, MaxCharacters - 1), "…");
     }
 
-    private async Task AppendAsync(StringBuilder text, ObservedStaticPod? run, CancellationToken cancellationToken)
+    private async Task AppendAsync(StringBuilder text, RuntimePod? run, CancellationToken cancellationToken)
     {
         // If the kubelet has removed the exited container, describe the newer container, which fails in the same way.
         if (
@@ -42,7 +42,7 @@ internal sealed class RevisionFailureDescriber(ICriClient cri, NodePaths paths)
             text.Append(status.Reason.Length > 0 ? $" ({status.Reason}), {run!.Restarts} restarts" : $", {run!.Restarts} restarts");
         }
 
-        var lines = ContainerLogReader.ReadLastLines(paths.At(status.LogPath), LogLines);
+        var lines = ContainerLog.ReadLastLines(paths.At(status.LogPath), LogLines);
         if (lines.Count > 0)
             text.Append("; last log lines:\n").AppendJoin('\n', lines);
     }

@@ -96,10 +96,7 @@ internal sealed class RevisionPreflightChecks(
 
         try
         {
-            _lastGood = (
-                revision,
-                new RevisionsOnDisk(paths).TryRead(revision) is { } good ? AgentAppliedSettings.Of(good).VirtualIP : null
-            );
+            _lastGood = (revision, new RevisionsOnDisk(paths).TryRead(revision) is { } good ? NodeSettings.Of(good).VirtualIP : null);
             return _lastGood.Value.Spec;
         }
         catch (InvalidDataException)

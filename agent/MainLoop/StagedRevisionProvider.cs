@@ -15,7 +15,7 @@ namespace Cpctl.Agent.MainLoop;
 /// <summary>Provides a staged revision: loads it from disk, or fetches it from the API and stages it.</summary>
 internal sealed class StagedRevisionProvider(
     StagedRevisionStore store,
-    IAgentClusterClient api,
+    IAgentApi api,
     IApiServerPortSwitch? slots,
     ManifestDirectory manifests,
     AgentStateStore memory,

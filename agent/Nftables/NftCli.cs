@@ -89,7 +89,7 @@ public sealed partial class NftCli(IReadOnlyList<string> program, TimeProvider t
         IReadOnlyList<string> arguments,
         string? input,
         CancellationToken cancellationToken
-    ) => AgentOperatingSystem.Current.RunNftAsync(arguments, input, () => RunProcessAsync(arguments, input, cancellationToken));
+    ) => AgentHost.Current.RunNftAsync(arguments, input, () => RunProcessAsync(arguments, input, cancellationToken));
 
     private async Task<(int ExitCode, string Output, string Error)> RunProcessAsync(
         IReadOnlyList<string> arguments,

@@ -9,7 +9,7 @@ namespace Cpctl.Agent.Observing;
 /// Keeps a history of container exits, because the kubelet keeps only the last. The history is in memory, so a restarted agent takes longer
 /// to detect a crash loop.
 /// </summary>
-internal sealed class ContainerExitHistory(ICriClient cri, NodePaths paths)
+internal sealed class ContainerExitHistory(ICri cri, NodePaths paths)
 {
     /// <summary>How many exits are kept per pod. Crash loop detection needs fewer.</summary>
     private const int Kept = 10;
@@ -19,7 +19,7 @@ internal sealed class ContainerExitHistory(ICriClient cri, NodePaths paths)
     /// <returns>The exits of the target's started pods, by pod name, oldest first.</returns>
     public async Task<IReadOnlyDictionary<string, IReadOnlyList<ContainerTermination>>> ObserveAsync(
         IReadOnlyList<DesiredStaticPod> started,
-        IReadOnlyList<ObservedStaticPod> runs,
+        IReadOnlyList<RuntimePod> runs,
         CancellationToken cancellationToken
     )
     {
@@ -61,15 +61,11 @@ internal sealed class ContainerExitHistory(ICriClient cri, NodePaths paths)
     {
         try
         {
-            return ContainerExitCauseFinder.Of(
-                exit.Reason,
-                exit.Message,
-                ContainerLogReader.ReadLastLines(paths.At(exit.LogPath), int.MaxValue)
-            );
+            return ExitCauseFinder.Of(exit.Reason, exit.Message, ContainerLog.ReadLastLines(paths.At(exit.LogPath), int.MaxValue));
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            return ContainerExitCauseFinder.Of(exit.Reason, exit.Message, []);
+            return ExitCauseFinder.Of(exit.Reason, exit.Message, []);
         }
     }
 }

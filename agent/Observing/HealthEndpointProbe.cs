@@ -19,7 +19,7 @@ public sealed class HealthEndpointProbe : IDisposable
             UseProxy = false,
             SslOptions = new SslClientAuthenticationOptions { RemoteCertificateValidationCallback = (_, _, _, _) => true },
         };
-        _http = NetworkConnector.Current.Client(handler, Limit);
+        _http = Network.Current.Client(handler, Limit);
     }
 
     /// <summary>Probes a health endpoint, and returns why it is unhealthy; null if it answers with success.</summary>

@@ -9,7 +9,7 @@ namespace Cpctl.Agent.Observing;
 /// <summary>
 /// Finds the images that the next steps need and the node lacks. Queries the runtime every time, because the kubelet deletes images.
 /// </summary>
-internal sealed class MissingImageFinder(ICriClient cri)
+internal sealed class MissingImageFinder(ICri cri)
 {
     private const string Starting = "starting a pod";
     private const string Pulling = "fetching images";

@@ -9,12 +9,12 @@ using Cpctl.StaticPods.Rendering.Components;
 namespace Cpctl.Agent.Observing;
 
 /// <summary>Observes static pods through the container runtime, which is more current than the API and works without it.</summary>
-internal sealed class PodObserver(ICriClient cri, string nodeName)
+internal sealed class PodObserver(ICri cri, string nodeName)
 {
     private static readonly string[] Namespaces = ["kube-system", WellKnownNames.SystemNamespace];
 
     /// <summary>Every cpctl pod that the runtime has a record of. A static pod's name ends with the node's name.</summary>
-    public async Task<IReadOnlyList<ObservedStaticPod>> ObserveAsync(CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<RuntimePod>> ObserveAsync(CancellationToken cancellationToken)
     {
         var sandboxes = await cri.ListSandboxesAsync(null, cancellationToken);
         var containers = (await cri.ListContainersAsync(null, null, cancellationToken)).ToLookup(
@@ -30,13 +30,13 @@ internal sealed class PodObserver(ICriClient cri, string nodeName)
         ];
     }
 
-    private static ObservedStaticPod ToRun(string name, long? revision, IEnumerable<CriSandbox> sandboxes, IEnumerable<CriContainer> all)
+    private static RuntimePod ToRun(string name, long? revision, IEnumerable<CriSandbox> sandboxes, IEnumerable<CriContainer> all)
     {
         var containers = all.OrderBy(container => container.CreatedAt).ToList();
         var running = containers.FindLast(container => container.State == CriContainerState.Running);
         var live = running ?? containers.FindLast(container => container.State != CriContainerState.Exited);
         var exited = containers.FindLast(container => container.State == CriContainerState.Exited);
-        return new ObservedStaticPod(
+        return new RuntimePod(
             name,
             revision,
             running?.CreatedAt,

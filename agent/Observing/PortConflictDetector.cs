@@ -33,7 +33,7 @@ internal sealed class PortConflictDetector(NodePaths paths, PodObserver pods, Fa
 
     private async Task FindAsync(NodeObservation node, CancellationToken cancellationToken)
     {
-        var open = TcpListenerTableReader.Read(paths.At("proc"));
+        var open = TcpListeners.Read(paths.At("proc"));
         var suspects = open.Except(_foreign)
             .Where(socket => PodPortConflictRules.IsForeign(node, socket.Port, socket.ServesLoopback))
             .ToList();
@@ -42,7 +42,7 @@ internal sealed class PortConflictDetector(NodePaths paths, PodObserver pods, Fa
             // List the containers again, as one may have started or ended. A socket is a conflict only if it is foreign in both listings.
             var later = node with { Pods = await pods.ObserveAsync(cancellationToken) };
             _foreign.UnionWith(suspects.Where(socket => PodPortConflictRules.IsForeign(later, socket.Port, socket.ServesLoopback)));
-            open = TcpListenerTableReader.Read(paths.At("proc"));
+            open = TcpListeners.Read(paths.At("proc"));
         }
 
         _foreign.IntersectWith(open);

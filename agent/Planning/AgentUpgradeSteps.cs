@@ -25,7 +25,7 @@ internal static class AgentUpgradeSteps
 
         return node.StandbyPodName == pod.PodName && node.RunOf(pod) is not null
             ? new ApplyStep.HandOver(pod.PodName)
-            : ConditionWaitTimerKeys.ForComponent(
+            : WaitTimerKeys.ForComponent(
                 ComponentNames.Agent,
                 node.RunOf(pod) is null ? $"{pod.PodName} has not started yet" : $"{pod.PodName} is not standing by yet"
             );

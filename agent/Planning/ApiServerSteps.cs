@@ -63,7 +63,7 @@ internal static class ApiServerSteps
             return new ApplyStep.Restage(ApiServerPortSwitch.Other(node.Target.Slot));
 
         return node.StoppingRunOf(ComponentNames.ApiServer) is { } stopping
-                ? ConditionWaitTimerKeys.ForOthers($"{stopping.PodName} has to drain and stop", ComponentNames.ApiServer)
+                ? WaitTimerKeys.ForOthers($"{stopping.PodName} has to drain and stop", ComponentNames.ApiServer)
             : FailingKms(node) is { } silent ? WithoutKms(node, silent)
             : PodReplacementSteps.WithoutPort(node, pod) ?? (ApplyStep)new ApplyStep.WriteManifest(pod);
     }
@@ -80,8 +80,8 @@ internal static class ApiServerSteps
             return new ApplyStep.Redirect(slot);
         var reason = $"the KMS plugin at {silent.Endpoint} can't be used: {silent.Problem}";
         return node.KubeletIsRewritten
-            ? ConditionWaitTimerKeys.ForComponent(ComponentNames.ApiServer, reason)
-            : ConditionWaitTimerKeys.ForOthers(reason, ComponentNames.ApiServer);
+            ? WaitTimerKeys.ForComponent(ComponentNames.ApiServer, reason)
+            : WaitTimerKeys.ForOthers(reason, ComponentNames.ApiServer);
     }
 
     /// <summary>
@@ -94,8 +94,7 @@ internal static class ApiServerSteps
             .Where(manifest => manifest.Slot is { } slot && !node.TakenPorts.Contains(slot))
             .ToList();
         var proven = servers.Where(manifest => manifest.PodName != node.Target.Pod(ComponentNames.ApiServer)?.PodName).ToList();
-        var isAnyEnough =
-            proven.Count == 0 || ConditionWaitTimerKeys.For(node, ConditionWaitTimerKeys.Others) >= node.Settings.VerifyTimeout;
+        var isAnyEnough = proven.Count == 0 || WaitTimerKeys.For(node, WaitTimerKeys.Others) >= node.Settings.VerifyTimeout;
         return (proven.Find(IsAlive) ?? (isAnyEnough ? servers.Find(IsAlive) : null))?.Slot;
 
         bool IsAlive(ManifestFile manifest) => node.IsAlive(manifest.PodName);

@@ -54,7 +54,7 @@ internal static class ApplyStepPlanner
             return null;
 
         // Pull images before changing anything, so that an unavailable image never stops a running pod.
-        if (ConditionWaitTimerKeys.IsOver(node, ConditionWaitTimerKeys.Image(image)))
+        if (WaitTimerKeys.IsOver(node, WaitTimerKeys.Image(image)))
         {
             return new ApplyStep.FallBack(
                 node.Target.Number,
@@ -73,7 +73,7 @@ internal static class ApplyStepPlanner
     internal static ApplyStep Pulling(NodeObservation node, string image, string? component) =>
         node.IsPullBackingOff && node.ImageProblem is { } problem && problem.Image == image
             ? new ApplyStep.Wait(
-                problem.IsRateLimited ? ConditionWaitTimerKeys.Others : ConditionWaitTimerKeys.Image(image),
+                problem.IsRateLimited ? WaitTimerKeys.Others : WaitTimerKeys.Image(image),
                 $"{Lacks(node, image)}: {problem.Reason}",
                 component
             )
@@ -99,10 +99,10 @@ internal static class ApplyStepPlanner
         if (!node.IsCommitted)
         {
             // A node's first revision has no earlier one to fall back to, so it is committed as soon as everything is healthy.
-            return node.LastGood is null || ConditionWaitTimerKeys.For(node, ConditionWaitTimerKeys.Settled) >= node.Settings.MinReady
+            return node.LastGood is null || WaitTimerKeys.For(node, WaitTimerKeys.Settled) >= node.Settings.MinReady
                 ? new ApplyStep.Commit(node.Target.Number)
                 : new ApplyStep.Wait(
-                    ConditionWaitTimerKeys.Settled,
+                    WaitTimerKeys.Settled,
                     $"everything is healthy, and must stay so for {node.Settings.MinReady.TotalSeconds:0} s"
                 );
         }
@@ -117,7 +117,7 @@ internal static class ApplyStepPlanner
             return null;
 
         return node.Manifest(ManifestFile.BootstrapEtcd) is not null ? new ApplyStep.ForgetBootstrapEtcd()
-            : node.IsAlive(ManifestFile.BootstrapEtcd) ? ConditionWaitTimerKeys.ForOthers("the temporary etcd has not stopped yet")
+            : node.IsAlive(ManifestFile.BootstrapEtcd) ? WaitTimerKeys.ForOthers("the temporary etcd has not stopped yet")
             : node.HasBootstrapData ? new ApplyStep.ArchiveBootstrapData()
             : new ApplyStep.ForgetBootstrapEtcd();
     }
@@ -127,8 +127,8 @@ internal static class ApplyStepPlanner
     /// good revision to return to.
     /// </summary>
     private static string? FallBackReason(ApplyStep.Wait wait, NodeObservation node) =>
-        node is not { LastGood: not null, IsCommitted: false } || !ConditionWaitTimerKeys.CanFail(wait.Key) ? null
-        : ConditionWaitTimerKeys.IsOver(node, wait.Key)
+        node is not { LastGood: not null, IsCommitted: false } || !WaitTimerKeys.CanFail(wait.Key) ? null
+        : WaitTimerKeys.IsOver(node, wait.Key)
             ? $"{wait.Component} was not ready after {node.Settings.VerifyTimeout.TotalSeconds:0} s: {wait.Reason}"
         : EndsOf(wait, node) is { } ends && CrashLoopDetector.Of(ends) is { } loop
             ? $"{wait.Component} does not become ready, {loop}: {wait.Reason}"

@@ -56,8 +56,7 @@ internal static class DisruptionPermitRule
     public static ApplyStep Refused(NodeObservation node, RequiredDisruptionPermit grant, string objection)
     {
         var component = grant.StopsEtcd ? ComponentNames.Etcd : node.RestartNext;
-        return EtcdFailoverSteps.Close(node)
-            ?? ConditionWaitTimerKeys.ForOthers($"{component} can't be restarted now: {objection}", component);
+        return EtcdFailoverSteps.Close(node) ?? WaitTimerKeys.ForOthers($"{component} can't be restarted now: {objection}", component);
     }
 
     private static RequiredDisruptionPermit Rollout(long revision, bool stopsEtcd) =>

@@ -24,7 +24,7 @@ internal static class EtcdSteps
     private static ApplyStep? Staying(NodeObservation node, string problem) =>
         !node.IsCommitted && node.LastGood is not null ? new ApplyStep.FallBack(node.Target.Number, ComponentNames.Etcd, problem)
         : node.Etcd.Health.IsHealthy ? EtcdFailoverSteps.Close(node)
-        : ConditionWaitTimerKeys.ForOthers(
+        : WaitTimerKeys.ForOthers(
             $"etcd is not healthy ({node.Etcd.Health.Message}) and can't return to its previous version: {problem}",
             ComponentNames.Etcd
         );
@@ -49,15 +49,12 @@ internal static class EtcdSteps
         {
             EtcdMemberListState.Invited when node.Etcd.HasData => Archive(node, identity: false, "it belongs to no member of this cluster"),
             EtcdMemberListState.Invited or EtcdMemberListState.Remembered => new ApplyStep.WriteMemberIdentity(),
-            EtcdMemberListState.NotListed => ConditionWaitTimerKeys.ForOthers(
+            EtcdMemberListState.NotListed => WaitTimerKeys.ForOthers(
                 node.Etcd.Pending ?? "the operator has not added this node's etcd member yet",
                 ComponentNames.Etcd
             ),
-            EtcdMemberListState.Unknown => ConditionWaitTimerKeys.ForOthers("no etcd member answers yet", ComponentNames.Etcd),
-            _ => ConditionWaitTimerKeys.ForOthers(
-                "this node's former etcd member has not been removed from the cluster yet",
-                ComponentNames.Etcd
-            ),
+            EtcdMemberListState.Unknown => WaitTimerKeys.ForOthers("no etcd member answers yet", ComponentNames.Etcd),
+            _ => WaitTimerKeys.ForOthers("this node's former etcd member has not been removed from the cluster yet", ComponentNames.Etcd),
         };
 
     private static ApplyStep? WithIdentity(NodeObservation node)
@@ -67,9 +64,9 @@ internal static class EtcdSteps
         {
             case EtcdMemberListState.Unknown:
                 // Never archive data unless a quorum answers, even if etcd or its launcher (cpctl's wrapper) has refused the data.
-                return etcd.Refusal == EtcdDataDirectoryRejection.None
+                return etcd.Refusal == EtcdStartRefusal.None
                     ? null
-                    : ConditionWaitTimerKeys.ForOthers(
+                    : WaitTimerKeys.ForOthers(
                         $"etcd refuses its data ({etcd.Refusal}), and no quorum answers that could confirm this node's membership",
                         ComponentNames.Etcd
                     );
@@ -79,20 +76,16 @@ internal static class EtcdSteps
 
         return etcd.Refusal switch
         {
-            EtcdDataDirectoryRejection.InconsistentData => Inconsistent(node),
-            not EtcdDataDirectoryRejection.None when etcd.HasNoMajority => ConditionWaitTimerKeys.ForOthers(
+            EtcdStartRefusal.InconsistentData => Inconsistent(node),
+            not EtcdStartRefusal.None when etcd.HasNoMajority => WaitTimerKeys.ForOthers(
                 $"etcd refuses its data ({etcd.Refusal}), and the other members differ without a majority: "
                     + "it joins again once `cpctl etcd repair` has repaired them",
                 ComponentNames.Etcd
             ),
-            EtcdDataDirectoryRejection.ForeignData when !etcd.HasStarted => Archive(node, identity: false, "it belongs to another member"),
-            EtcdDataDirectoryRejection.ForeignData => Archive(node, identity: true, "it belongs to another member"),
-            EtcdDataDirectoryRejection.DamagedData => Archive(
-                node,
-                identity: true,
-                $"it is damaged, and the member joins again: {etcd.Damage}"
-            ),
-            EtcdDataDirectoryRejection.LostData => Archive(node, identity: true, "the member's data is lost, and it joins again"),
+            EtcdStartRefusal.ForeignData when !etcd.HasStarted => Archive(node, identity: false, "it belongs to another member"),
+            EtcdStartRefusal.ForeignData => Archive(node, identity: true, "it belongs to another member"),
+            EtcdStartRefusal.DamagedData => Archive(node, identity: true, $"it is damaged, and the member joins again: {etcd.Damage}"),
+            EtcdStartRefusal.LostData => Archive(node, identity: true, "the member's data is lost, and it joins again"),
             _ when etcd is { SkipsContentCheck: true, Health.IsHealthy: true } => new ApplyStep.SkipContentCheck(
                 Skip: false,
                 "it has started"
@@ -119,12 +112,12 @@ internal static class EtcdSteps
                 Skip: true,
                 reason
             ),
-            { Side: MajorityHashMatch.Majority, Reason: var reason } => ConditionWaitTimerKeys.ForOthers(
+            { Side: MajorityHashMatch.Majority, Reason: var reason } => WaitTimerKeys.ForOthers(
                 $"etcd starts again without comparing its data: {reason}; "
                     + "then run `cpctl etcd repair` on a control-plane node to replace the member that is wrong",
                 ComponentNames.Etcd
             ),
-            var verdict => ConditionWaitTimerKeys.ForOthers(
+            var verdict => WaitTimerKeys.ForOthers(
                 "etcd found that its content differs from a peer's, and it is unknown which one is wrong: "
                     + $"{verdict?.Reason ?? "the others have not been asked yet"}; "
                     + "its data stays. `cpctl etcd repair` on a control-plane node shows what you can do. "
@@ -145,7 +138,7 @@ internal static class EtcdSteps
             return new ApplyStep.RemoveManifest(manifest.PodName);
 
         return node.LiveRunsOf(ComponentNames.Etcd).FirstOrDefault() is { } run
-            ? ConditionWaitTimerKeys.ForComponent(ComponentNames.Etcd, $"{run.PodName} has not stopped yet")
+            ? WaitTimerKeys.ForComponent(ComponentNames.Etcd, $"{run.PodName} has not stopped yet")
             : new ApplyStep.ArchiveEtcd(identity, reason);
     }
 
@@ -171,19 +164,19 @@ internal static class EtcdSteps
             return others.Find(manifest => others.Count > 1 && manifest.PodName != owner) is { } waiting
                     ? new ApplyStep.RemoveManifest(waiting.PodName)
                 : node.StoppingRunOf(ComponentNames.Etcd) is { } stopping
-                    ? ConditionWaitTimerKeys.ForComponent(ComponentNames.Etcd, $"{stopping.PodName} has not stopped yet")
+                    ? WaitTimerKeys.ForComponent(ComponentNames.Etcd, $"{stopping.PodName} has not stopped yet")
                 : new ApplyStep.WriteManifest(pod);
         }
 
         if (others.Count == 0)
         {
             return node.StoppingRunOf(ComponentNames.Etcd) is { } old
-                ? ConditionWaitTimerKeys.ForComponent(ComponentNames.Etcd, $"{old.PodName} has not stopped yet")
+                ? WaitTimerKeys.ForComponent(ComponentNames.Etcd, $"{old.PodName} has not stopped yet")
                 : null;
         }
 
         return node.RunOf(pod) is null && owner is not null
-            ? ConditionWaitTimerKeys.ForComponent(ComponentNames.Etcd, $"{pod.PodName} is not waiting beside {owner} yet")
+            ? WaitTimerKeys.ForComponent(ComponentNames.Etcd, $"{pod.PodName} is not waiting beside {owner} yet")
             : Guarded(node, owner, (others.Find(manifest => manifest.PodName != owner) ?? others[0]).PodName);
     }
 
@@ -207,7 +200,7 @@ internal static class EtcdSteps
     public static ApplyStep? BeforeStop(NodeObservation node) =>
         !node.Etcd.Gate.IsAllowed
             ? EtcdFailoverSteps.Close(node)
-                ?? ConditionWaitTimerKeys.ForOthers($"etcd can't be restarted now: {node.Etcd.Gate.Reason}", ComponentNames.Etcd)
+                ?? WaitTimerKeys.ForOthers($"etcd can't be restarted now: {node.Etcd.Gate.Reason}", ComponentNames.Etcd)
         : node.Etcd is { IsLeader: true, HasOtherVoters: true } ? new ApplyStep.MoveLeadership()
         : EtcdFailoverSteps.Open(node);
 
@@ -221,14 +214,14 @@ internal static class EtcdSteps
     private static ApplyStep.Wait? Settling(NodeObservation node, DesiredStaticPod pod)
     {
         if (node.RunOf(pod) is null)
-            return ConditionWaitTimerKeys.ForComponent(ComponentNames.Etcd, $"{pod.PodName} has not started yet");
+            return WaitTimerKeys.ForComponent(ComponentNames.Etcd, $"{pod.PodName} has not started yet");
 
         return !node.Etcd.Health.IsHealthy
-                ? ConditionWaitTimerKeys.ForComponent(ComponentNames.Etcd, $"{pod.PodName} is not healthy: {node.Etcd.Health.Message}")
+                ? WaitTimerKeys.ForComponent(ComponentNames.Etcd, $"{pod.PodName} is not healthy: {node.Etcd.Health.Message}")
             : node.Etcd.State == EtcdMemberListState.Learner
-                ? ConditionWaitTimerKeys.ForOthers("the operator has not promoted this node's learner yet", ComponentNames.Etcd)
+                ? WaitTimerKeys.ForOthers("the operator has not promoted this node's learner yet", ComponentNames.Etcd)
             : !node.IsFirstInstall ? null
-            : node.Etcd.BootstrapMemberLeads ? ConditionWaitTimerKeys.ForOthers("the temporary etcd still leads", ComponentNames.Etcd)
-            : ConditionWaitTimerKeys.ForOthers("the API server still stores in the temporary etcd", ComponentNames.Etcd);
+            : node.Etcd.BootstrapMemberLeads ? WaitTimerKeys.ForOthers("the temporary etcd still leads", ComponentNames.Etcd)
+            : WaitTimerKeys.ForOthers("the API server still stores in the temporary etcd", ComponentNames.Etcd);
     }
 }

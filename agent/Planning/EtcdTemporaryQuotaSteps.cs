@@ -23,7 +23,7 @@ internal static class EtcdTemporaryQuotaSteps
         var container = node.Pods.First(run => run.PodName == owner && run.IsRunning).ContainerId;
 
         // Override the quorum check, which refuses during any etcd alarm. RestartWithRoom is set only if the quorum can spare the member.
-        return EtcdSteps.BeforeStop(node with { Etcd = node.Etcd with { Gate = DisruptionCheckResult.Allow("its quota changes") } })
+        return EtcdSteps.BeforeStop(node with { Etcd = node.Etcd with { Gate = GateDecision.Allow("its quota changes") } })
             ?? new ApplyStep.Restart(ComponentNames.Etcd, container) { Drains = node.Etcd.ServesAlone, Room = node.Etcd.RestartWithRoom };
     }
 }

@@ -43,8 +43,8 @@ internal static class KubeletSteps
         if (!node.Kubelet.IsHealthy)
         {
             return node.KubeletIsRewritten
-                ? ConditionWaitTimerKeys.ForComponent(ComponentNames.Kubelet, $"the kubelet is not healthy: {node.Kubelet.Message}")
-                : ConditionWaitTimerKeys.ForKubelet(
+                ? WaitTimerKeys.ForComponent(ComponentNames.Kubelet, $"the kubelet is not healthy: {node.Kubelet.Message}")
+                : WaitTimerKeys.ForKubelet(
                     $"the kubelet is not healthy, and no pod can be started or stopped without it: {node.Kubelet.Message}"
                 );
         }
@@ -92,12 +92,12 @@ internal static class KubeletSteps
 
     private static ApplyStep.Wait NotStarted(NodeObservation node) =>
         UnprovedPods(node).FirstOrDefault() is { } pod
-            ? ConditionWaitTimerKeys.ForComponent(
+            ? WaitTimerKeys.ForComponent(
                 pod.Component,
                 "the kubelet does not start a test pod with the host paths of extraVolumes (see its log): "
                     + string.Join(", ", UnprovedPaths(node).Select(path => $"{path.Path} ({path.Type})"))
             )
-            : ConditionWaitTimerKeys.ForComponent(
+            : WaitTimerKeys.ForComponent(
                 ComponentNames.Kubelet,
                 "the kubelet does not start a pod with its new configuration (see its log)"
             );
@@ -131,16 +131,11 @@ internal static class KubeletSteps
     private static ApplyStep Proving(NodeObservation node)
     {
         if (node.KubeletRestartIsPending)
-        {
-            return ConditionWaitTimerKeys.ForComponent(
-                ComponentNames.Kubelet,
-                "the kubelet has not restarted with its new configuration yet"
-            );
-        }
+            return WaitTimerKeys.ForComponent(ComponentNames.Kubelet, "the kubelet has not restarted with its new configuration yet");
 
         if (IsOtherProgram(node))
         {
-            return ConditionWaitTimerKeys.ForComponent(
+            return WaitTimerKeys.ForComponent(
                 ComponentNames.Kubelet,
                 $"the kubelet has not started from {node.Target.KubeletBinary!.Path} yet"
             );
@@ -154,14 +149,14 @@ internal static class KubeletSteps
                 : new ApplyStep.RemoveManifest(KubeletTestPodManifest.PodName);
         }
 
-        return node.KubeletIsRewritten && ConditionWaitTimerKeys.For(node, ConditionWaitTimerKeys.KubeletRestart) < RestartTakes
+        return node.KubeletIsRewritten && WaitTimerKeys.For(node, WaitTimerKeys.KubeletRestart) < RestartTakes
                 ? new ApplyStep.Wait(
-                    ConditionWaitTimerKeys.KubeletRestart,
+                    WaitTimerKeys.KubeletRestart,
                     "the kubelet restarts with its new configuration",
                     ComponentNames.Kubelet
                 )
             : node.IsAlive(KubeletTestPodManifest.PodName)
-                ? ConditionWaitTimerKeys.ForOthers($"{KubeletTestPodManifest.PodName} has not stopped yet", ComponentNames.Kubelet)
+                ? WaitTimerKeys.ForOthers($"{KubeletTestPodManifest.PodName} has not stopped yet", ComponentNames.Kubelet)
             : new ApplyStep.StartKubeletProof();
     }
 }

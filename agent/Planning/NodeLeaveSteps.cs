@@ -15,9 +15,9 @@ internal static class NodeLeaveSteps
         {
             EtcdMemberListState.NotListed => Stopping(node),
             EtcdMemberListState.Unknown when !node.Etcd.HasIdentity => new ApplyStep.Left(),
-            EtcdMemberListState.Unknown => ConditionWaitTimerKeys.ForOthers("no quorum of etcd answers", ComponentNames.Etcd),
+            EtcdMemberListState.Unknown => WaitTimerKeys.ForOthers("no quorum of etcd answers", ComponentNames.Etcd),
             _ => StoppingApiServer(node)
-                ?? ConditionWaitTimerKeys.ForOthers("the operator has not removed this node's etcd member yet", ComponentNames.Etcd),
+                ?? WaitTimerKeys.ForOthers("the operator has not removed this node's etcd member yet", ComponentNames.Etcd),
         };
 
     /// <summary>
@@ -36,7 +36,7 @@ internal static class NodeLeaveSteps
         !OthersGoOn(node) ? null
         : node.ManifestsOf(ComponentNames.ApiServer).FirstOrDefault() is { } manifest ? new ApplyStep.RemoveManifest(manifest.PodName)
         : node.HasLiveRunOf(ComponentNames.ApiServer)
-            ? ConditionWaitTimerKeys.ForOthers("its API server has to drain and stop", ComponentNames.ApiServer)
+            ? WaitTimerKeys.ForOthers("its API server has to drain and stop", ComponentNames.ApiServer)
         : null;
 
     /// <summary>
@@ -44,7 +44,7 @@ internal static class NodeLeaveSteps
     /// may be the last that works. Shrinking from two voters to one is allowed.
     /// </summary>
     private static bool OthersGoOn(NodeObservation node) =>
-        node.Etcd.Backends.Count > 0 && (node.Etcd.Gate.IsAllowed || node.Etcd.Gate.Rule == DisruptionDenialReason.NoVoterToSpare);
+        node.Etcd.Backends.Count > 0 && (node.Etcd.Gate.IsAllowed || node.Etcd.Gate.Rule == DisruptionBlocker.NoVoterToSpare);
 
     private static ApplyStep Stopping(NodeObservation node) =>
         node.Manifests.FirstOrDefault(manifest => manifest.Component is not (null or ComponentNames.Agent)) is { } manifest

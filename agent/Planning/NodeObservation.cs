@@ -89,7 +89,7 @@ internal sealed record NodeObservation
     /// <summary>Stray files in the manifest directory that the kubelet also runs.</summary>
     public IReadOnlyList<StrayManifest> Strays { get; init; } = [];
 
-    public IReadOnlyList<ObservedStaticPod> Pods { get; init; } = [];
+    public IReadOnlyList<RuntimePod> Pods { get; init; } = [];
 
     /// <summary>The pods whose containers mount a directory that was deleted and has been rebuilt.</summary>
     public IReadOnlyList<string> StaleMounts { get; init; } = [];
@@ -140,7 +140,7 @@ internal sealed record NodeObservation
     public bool HasBootstrapData { get; init; }
 
     /// <summary>
-    /// How long the agent has waited for each condition (see <see cref="ConditionWaitTimerKeys"/>) while applying the target revision.
+    /// How long the agent has waited for each condition (see <see cref="WaitTimerKeys"/>) while applying the target revision.
     /// </summary>
     public IReadOnlyDictionary<string, TimeSpan> Waited { get; init; } = new Dictionary<string, TimeSpan>(StringComparer.Ordinal);
 
@@ -168,14 +168,14 @@ internal sealed record NodeObservation
     /// <summary>Whether a pod of the component, of any revision, has a live container.</summary>
     public bool HasLiveRunOf(string component) => LiveRunsOf(component).Any();
 
-    public IEnumerable<ObservedStaticPod> LiveRunsOf(string component) =>
+    public IEnumerable<RuntimePod> LiveRunsOf(string component) =>
         Pods.Where(run => run.IsAlive && ManifestFile.ComponentOf(run.PodName) == component);
 
     /// <summary>A live pod of the component whose manifest is gone, and which is therefore stopping.</summary>
-    public ObservedStaticPod? StoppingRunOf(string component) => LiveRunsOf(component).FirstOrDefault(run => Manifest(run.PodName) is null);
+    public RuntimePod? StoppingRunOf(string component) => LiveRunsOf(component).FirstOrDefault(run => Manifest(run.PodName) is null);
 
     /// <summary>The pod's container from the target revision, not one of an earlier revision under the same name.</summary>
-    public ObservedStaticPod? RunOf(DesiredStaticPod pod) =>
+    public RuntimePod? RunOf(DesiredStaticPod pod) =>
         Pods.FirstOrDefault(run => run.PodName == pod.PodName && run.IsRunning && !IsOutdated(run, pod));
 
     /// <summary>The result of the pod's health probe. If another program holds the pod's port, the pod counts as unhealthy.</summary>
@@ -184,5 +184,5 @@ internal sealed record NodeObservation
             ? PodHealth.Bad(taken)
             : Health.GetValueOrDefault(pod.PodName) ?? PodHealth.Bad("it is not running yet");
 
-    private static bool IsOutdated(ObservedStaticPod run, DesiredStaticPod pod) => run.Revision is { } revision && revision != pod.Revision;
+    private static bool IsOutdated(RuntimePod run, DesiredStaticPod pod) => run.Revision is { } revision && revision != pod.Revision;
 }

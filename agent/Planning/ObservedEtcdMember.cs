@@ -33,7 +33,7 @@ internal sealed record ObservedEtcdMember
     /// <summary>
     /// Why etcd or its launcher (cpctl's wrapper) last refused to start with the data, since membership.json was written.
     /// </summary>
-    public EtcdDataDirectoryRejection Refusal { get; init; }
+    public EtcdStartRefusal Refusal { get; init; }
 
     /// <summary>The log line in which etcd reported damaged data.</summary>
     public string? Damage { get; init; }
@@ -63,7 +63,7 @@ internal sealed record ObservedEtcdMember
     public bool ServesAlone => IsHealthyVoter && Backends.Count == 0;
 
     /// <summary>Whether this etcd member may stop now without endangering the quorum.</summary>
-    public DisruptionCheckResult Gate { get; init; } = DisruptionCheckResult.Refuse("not asked");
+    public GateDecision Gate { get; init; } = GateDecision.Refuse("not asked");
 
     /// <summary>
     /// The temporarily raised quota with which this member must restart now: 0 for the spec's quota, null if no restart is due.
@@ -81,7 +81,7 @@ internal sealed record ObservedEtcdMember
 }
 
 /// <summary>Why etcd or its launcher (cpctl's wrapper around etcd) refused to start with the data directory.</summary>
-internal enum EtcdDataDirectoryRejection
+internal enum EtcdStartRefusal
 {
     None,
 

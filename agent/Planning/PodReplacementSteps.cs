@@ -31,7 +31,7 @@ internal static class PodReplacementSteps
         if (!node.IsWritten(pod))
         {
             return node.StoppingRunOf(component) is { } stopping
-                ? ConditionWaitTimerKeys.ForComponent(component, $"{stopping.PodName} has not stopped yet")
+                ? WaitTimerKeys.ForComponent(component, $"{stopping.PodName} has not stopped yet")
                 : new ApplyStep.WriteManifest(pod);
         }
 
@@ -45,12 +45,10 @@ internal static class PodReplacementSteps
             return taken;
 
         if (node.RunOf(pod) is null)
-            return ConditionWaitTimerKeys.ForComponent(pod.Component, $"{pod.PodName} has not started yet");
+            return WaitTimerKeys.ForComponent(pod.Component, $"{pod.PodName} has not started yet");
 
         var health = node.HealthOf(pod);
-        return health.IsHealthy
-            ? null
-            : ConditionWaitTimerKeys.ForComponent(pod.Component, $"{pod.PodName} is not healthy: {health.Message}");
+        return health.IsHealthy ? null : WaitTimerKeys.ForComponent(pod.Component, $"{pod.PodName} is not healthy: {health.Message}");
     }
 
     /// <summary>
@@ -58,6 +56,6 @@ internal static class PodReplacementSteps
     /// </summary>
     public static ApplyStep.Wait? WithoutPort(NodeObservation node, DesiredStaticPod pod) =>
         PodPortConflictRules.Problem(node, pod) is { } problem
-            ? ConditionWaitTimerKeys.ForOthers($"{pod.PodName} can't listen: {problem}", pod.Component)
+            ? WaitTimerKeys.ForOthers($"{pod.PodName} can't listen: {problem}", pod.Component)
             : null;
 }

@@ -40,7 +40,7 @@ internal static class ShutdownSteps
             }
         }
 
-        return node.HoldsVirtualAddress ? ConditionWaitTimerKeys.ForOthers("the virtual address has not moved yet")
+        return node.HoldsVirtualAddress ? WaitTimerKeys.ForOthers("the virtual address has not moved yet")
             : node.Etcd.IsLeader ? new ApplyStep.MoveLeadership()
             : new ApplyStep.ShutDown();
     }

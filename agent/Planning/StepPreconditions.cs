@@ -25,9 +25,9 @@ internal static class StepPreconditions
     public static ApplyStep? Obstacle(ApplyStep step, NodeObservation node) =>
         NeedsCapacity(step, node) && node.Room is { } room ? WithoutRoom(room, node)
         : !NeedsAddress(step, node) || node.VirtualIPFault is not { } fault ? null
-        : fault.IsFinal && ConditionWaitTimerKeys.For(node, ConditionWaitTimerKeys.Component(VirtualAddress)) >= LateInterface
+        : fault.IsFinal && WaitTimerKeys.For(node, WaitTimerKeys.Component(VirtualAddress)) >= LateInterface
             ? new ApplyStep.FallBack(node.Target.Number, null, $"spec.virtualIP does not fit this node: {fault.Reason}")
-        : ConditionWaitTimerKeys.ForComponent(VirtualAddress, fault.Reason);
+        : WaitTimerKeys.ForComponent(VirtualAddress, fault.Reason);
 
     /// <summary>Whether the step makes the kubelet admit a pod, or stops a pod whose successor the kubelet has to admit.</summary>
     public static bool NeedsCapacity(ApplyStep step, NodeObservation node) =>
@@ -44,7 +44,7 @@ internal static class StepPreconditions
     public static bool NeedsAddress(ApplyStep step, NodeObservation node) =>
         IsOnTrial(node)
         && node.Target.Pod(ComponentNames.ApiServer) is not null
-        && step is ApplyStep.Prepare or ApplyStep.Commit or ApplyStep.Wait { Key: ConditionWaitTimerKeys.Settled };
+        && step is ApplyStep.Prepare or ApplyStep.Commit or ApplyStep.Wait { Key: WaitTimerKeys.Settled };
 
     /// <summary>
     /// The peak resource requests of cpctl's pods during the rest of the revision's rollout. The kubelet stops counting a static pod when
@@ -77,7 +77,7 @@ internal static class StepPreconditions
             return MayRepairApi(node)
                 ? null
                 : new(
-                    ConditionWaitTimerKeys.RoomUnknown,
+                    WaitTimerKeys.RoomUnknown,
                     $"it is unknown whether the node has room for revision {node.Target.Number}: {problem}",
                     component
                 );
@@ -85,7 +85,7 @@ internal static class StepPreconditions
 
         return Peak(node).Beyond(room.Available) is { } lack
             ? new(
-                ConditionWaitTimerKeys.Room,
+                WaitTimerKeys.Room,
                 $"the node lacks {lack} for revision {node.Target.Number}, and the kubelet would evict a pod "
                     + "(move pods away from the node, or lower their requests)",
                 component
@@ -99,7 +99,7 @@ internal static class StepPreconditions
     /// </summary>
     private static bool MayRepairApi(NodeObservation node) =>
         node.Target.Pod(ComponentNames.ApiServer) is not null
-        && (!node.HasLiveRunOf(ComponentNames.ApiServer) || ConditionWaitTimerKeys.IsOver(node, ConditionWaitTimerKeys.RoomUnknown));
+        && (!node.HasLiveRunOf(ComponentNames.ApiServer) || WaitTimerKeys.IsOver(node, WaitTimerKeys.RoomUnknown));
 
     private static ResourceAmounts Sum(IEnumerable<ManifestFile> manifests) =>
         manifests.Aggregate(default(ResourceAmounts), (sum, manifest) => sum.Plus(ResourceAmounts.OfManifest(manifest.Text)));

@@ -34,7 +34,7 @@ internal sealed class PodNetworkController(
 
     public string Name => "pod-network";
 
-    internal Func<IReadOnlyList<NetworkLink>> Links { get; init; } = () => AgentOperatingSystem.Current.Links;
+    internal Func<IReadOnlyList<NetworkLink>> Links { get; init; } = () => AgentHost.Current.Links;
 
     /// <summary>Whether an update of a Node leaves its subnets and addresses as they are.</summary>
     public static bool IsRoutine(KubeNode before, KubeNode now) =>

@@ -44,7 +44,7 @@ internal sealed record PodNetworkPlan(
         if (!nodes.Any(node => node.Metadata.Name == self.Name))
             return null;
 
-        IPNetwork[] cluster = [.. SubnetListParser.Of(networking.PodSubnet).Select(text => IPNetwork.Parse(text))];
+        IPNetwork[] cluster = [.. Subnets.Of(networking.PodSubnet).Select(text => IPNetwork.Parse(text))];
         var owners = Owners(cluster, nodes).ToLookup(owner => owner.Node.Metadata.Name == self.Name);
         if (!owners.Contains(true))
         {

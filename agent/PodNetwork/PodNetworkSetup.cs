@@ -8,7 +8,7 @@ using Cpctl.NodeLocal.Cri;
 namespace Cpctl.Agent.PodNetwork;
 
 /// <summary>Installs and removes a node's part of the pod network: routes, firewall rules and CNI configuration. Safe to repeat.</summary>
-public sealed class PodNetworkSetup(NodePaths paths, ICriClient cri, TimeProvider time)
+public sealed class PodNetworkSetup(NodePaths paths, ICri cri, TimeProvider time)
 {
     private const string Table = "cpctl-pods";
     private const string Comment = $"comment \"{Table}\"";
@@ -34,7 +34,7 @@ public sealed class PodNetworkSetup(NodePaths paths, ICriClient cri, TimeProvide
         if (!IsInstalled)
             return;
 
-        AgentOperatingSystem.Current.ChangePodRoutes(Routes.Remove);
+        AgentHost.Current.ChangePodRoutes(Routes.Remove);
         await Nft.DeleteAsync(Table, cancellationToken);
         foreach (var chain in new[] { "ip filter FORWARD", "ip6 filter FORWARD" })
         {
@@ -76,7 +76,7 @@ public sealed class PodNetworkSetup(NodePaths paths, ICriClient cri, TimeProvide
             await StopPodsAndRemoveAsync(cancellationToken);
 
         DirectoryCreator.Ensure(_addresses);
-        AgentOperatingSystem.Current.ChangePodRoutes(() => Routes.Apply(plan));
+        AgentHost.Current.ChangePodRoutes(() => Routes.Apply(plan));
 
         // Check for the nftables rules each time, because a firewall reload may flush them.
         var rules = Masquerading(plan);

@@ -8,7 +8,7 @@ namespace Cpctl.Agent.Registries;
 /// Tests new registry credentials before the kubelet gets them, by pulling the node's own images by digest with the current credentials and
 /// with the new ones. Like the kubelet, it does not fall back to an anonymous pull.
 /// </summary>
-internal sealed class RegistryCredentialsPullCheck(ICriClient cri, TimeProvider time)
+internal sealed class RegistryCredentialsPullCheck(ICri cri, TimeProvider time)
 {
     /// <param name="isTurn">Whether the rollout has reached this node. If not, the new credentials are sent only if a registry refuses the
     /// current ones.</param>
@@ -26,18 +26,16 @@ internal sealed class RegistryCredentialsPullCheck(ICriClient cri, TimeProvider 
             .SelectMany(image => image.Digests)
             .Where(image => wanted.For(image) != present.For(image))
             .GroupBy(image => (image.Split('/')[0], wanted.For(image)))
-            .SelectMany(alike => alike.Take(RegistrySettingsPullCheck.MostImages))
+            .SelectMany(alike => alike.Take(RegistryPullTest.MostImages))
             .ToArray();
-        var before = await Task.WhenAll(
-            images.Select(image => PullAsync(image, present, RegistrySettingsPullCheck.LimitBefore, cancellationToken))
-        );
+        var before = await Task.WhenAll(images.Select(image => PullAsync(image, present, RegistryPullTest.LimitBefore, cancellationToken)));
         var worked = images.Where((_, i) => before[i] is null).ToArray();
         var refused = images.Where((_, i) => before[i] is { IsRefusal: true }).ToArray();
         if (!isTurn && refused.Length == 0)
             return (false, null);
 
         var after = await Task.WhenAll(
-            worked.Concat(refused).Select(image => PullAsync(image, wanted, RegistrySettingsPullCheck.LimitAfter, cancellationToken))
+            worked.Concat(refused).Select(image => PullAsync(image, wanted, RegistryPullTest.LimitAfter, cancellationToken))
         );
         var broken = worked.Zip(after).Where(pull => pull.Second is not null);
         return (
@@ -46,7 +44,7 @@ internal sealed class RegistryCredentialsPullCheck(ICriClient cri, TimeProvider 
         );
     }
 
-    private async Task<ImagePullErrorFormatter?> PullAsync(
+    private async Task<PullFailure?> PullAsync(
         string image,
         DockerConfigCredentials file,
         TimeSpan limit,
@@ -62,7 +60,7 @@ internal sealed class RegistryCredentialsPullCheck(ICriClient cri, TimeProvider 
         catch (Exception e) when (e is CriException { IsUnreachable: false } || timeout.TimedOut)
         {
             var said = timeout.TimedOut ? $"there is no answer within {limit.TotalSeconds:0} s" : e.Message;
-            return ImagePullErrorFormatter.Of(said, "correct them in Secret cpctl-system/registry-credentials");
+            return PullFailure.Of(said, "correct them in Secret cpctl-system/registry-credentials");
         }
     }
 }

@@ -9,7 +9,7 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Agent.Registries;
 
 /// <summary>Keeps containerd's registry settings in line with the cluster's. Problems are reported and do not block other work.</summary>
-internal sealed class RegistryHostsWriter(ContainerdRegistryConfig hosts, ICriClient cri, TimeProvider time, ILogger logger)
+internal sealed class RegistryHostsWriter(ContainerdRegistryConfig hosts, ICri cri, TimeProvider time, ILogger logger)
 {
     private const string Activity = "writing the registry settings";
 

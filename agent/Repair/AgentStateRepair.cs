@@ -7,7 +7,7 @@ using Cpctl.NodeLocal;
 namespace Cpctl.Agent.Repair;
 
 /// <summary>Repairs agent-state.json from its spare copy or, failing that, from the journal and the manifests.</summary>
-internal sealed class AgentStateRepair(NodePaths paths, NodeIdentity node, NodeFileRepairer files)
+internal sealed class AgentStateRepair(NodePaths paths, NodeIdentity node, FileRepair files)
 {
     /// <summary>The text that precedes the revision number in the detail field of a journal entry.</summary>
     private const string RevisionDetail = "revision ";
@@ -29,7 +29,7 @@ internal sealed class AgentStateRepair(NodePaths paths, NodeIdentity node, NodeF
             return; // The node is new.
 
         files.Restore(paths.AgentStateFile, Rebuild(steps, committed ?? Running()).ToBytes());
-        NodeFileRepairer.UpdateSpare(paths, at => at.AgentStateFile);
+        FileRepair.UpdateSpare(paths, at => at.AgentStateFile);
     }
 
     private AgentState Rebuild(List<JournaledStep> steps, long? committed)
@@ -39,7 +39,7 @@ internal sealed class AgentStateRepair(NodePaths paths, NodeIdentity node, NodeF
         var good = committed > worked ? worked : committed;
         var fallBack = steps.FindLast(step => step.Text.StartsWith(FallBackText(step.Revision), StringComparison.Ordinal));
         var failure = fallBack?.Revision > good ? fallBack : null;
-        var member = NodeFileRepairer.TryLoad(() => MemberIdentity.TryLoad(paths.MembershipFile));
+        var member = FileRepair.TryLoad(() => MemberIdentity.TryLoad(paths.MembershipFile));
         var hasLeft = File.Exists(paths.LeftMarker);
         return new AgentState
         {
@@ -84,7 +84,7 @@ internal sealed class AgentStateRepair(NodePaths paths, NodeIdentity node, NodeF
         var staged = new StagedRevisionStore(paths, node);
         return StagedRevisionStore
             .Numbers(paths)
-            .Select(number => NodeFileRepairer.TryLoad(() => staged.TryLoad(number)))
+            .Select(number => FileRepair.TryLoad(() => staged.TryLoad(number)))
             .FirstOrDefault(revision =>
                 revision is not null
                 && revision.Pods.All(pod => Holds(paths.Manifest(pod.PodName), pod.Manifest))

@@ -63,5 +63,5 @@ internal sealed class ApiPortRedirector(
     /// </summary>
     private bool IsMember() =>
         !File.Exists(paths.LeftMarker)
-        && NodeFileRepairer.TryLoad(() => AgentState.Load(paths)) is null or { LastGood: not null, IsLeaving: false };
+        && FileRepair.TryLoad(() => AgentState.Load(paths)) is null or { LastGood: not null, IsLeaving: false };
 }

@@ -26,7 +26,7 @@ internal sealed class DeletedMountDetector(NodePaths paths, Func<IEnumerable<str
         paths.CniConfigDirectory,
         paths.CniDataDirectory,
         Path.GetDirectoryName(paths.KubeletDropInFile)!,
-        Path.GetDirectoryName(ContainerRuntimeSocketPaths.Containerd)!,
+        Path.GetDirectoryName(RuntimeSockets.Containerd)!,
     ];
     private Dictionary<string, string>? _sources;
     private FileMetadataSnapshot? _lock;

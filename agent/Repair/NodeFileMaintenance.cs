@@ -53,7 +53,7 @@ internal sealed class NodeFileMaintenance(
     };
 
     private readonly NodeFileRepair _repair = new(paths, time, text => AgentLog.Repaired(logger, text));
-    private readonly NodeFileRepairer _files = new(paths, time, text => AgentLog.Repaired(logger, text));
+    private readonly FileRepair _files = new(paths, time, text => AgentLog.Repaired(logger, text));
     private readonly StaleMountTracker _mounts = new(paths);
     private Dictionary<string, long> _failingSince = new(StringComparer.Ordinal);
     private long? _compared;
@@ -81,7 +81,7 @@ internal sealed class NodeFileMaintenance(
     }
 
     /// <inheritdoc cref="StaleMountTracker.Observe"/>
-    public IReadOnlyList<string> StaleMountsOf(IReadOnlyList<ObservedStaticPod> runs) => _mounts.Observe(runs);
+    public IReadOnlyList<string> StaleMountsOf(IReadOnlyList<RuntimePod> runs) => _mounts.Observe(runs);
 
     /// <summary>
     /// Reports pods that mount a deleted directory and need a restart by a user. The returned observation omits the stale mount of an etcd
@@ -126,7 +126,7 @@ internal sealed class NodeFileMaintenance(
     /// <summary>The node's last committed revision; null while the node is applying another revision or leaving its cluster.</summary>
     private TargetRevision? Resting() =>
         memory.State is { LastGood: { } good, IsLeaving: false } state && state.Effective == good
-            ? NodeFileRepairer.TryLoad(() => staged.TryLoad(good))
+            ? FileRepair.TryLoad(() => staged.TryLoad(good))
             : null;
 
     private bool IsDue()
@@ -144,7 +144,7 @@ internal sealed class NodeFileMaintenance(
         memory.Repair(_files);
         var problems = _repair.Run(node);
         if (_repair.SpareProblem is { } error)
-            failures.Notice(SpareActivity, new FailingActivityStatus { Error = error, Remedy = NodeFileRepairer.SpareRemedy });
+            failures.Notice(SpareActivity, new FailingActivityStatus { Error = error, Remedy = FileRepair.SpareRemedy });
         else
             failures.Succeeded(SpareActivity);
 

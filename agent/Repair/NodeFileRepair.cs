@@ -29,7 +29,7 @@ public sealed class NodeFileRepair(NodePaths paths, TimeProvider time, Action<st
     /// <summary>The state files of the kubelet's CPU and memory managers. A kubelet that can't parse them does not start.</summary>
     private static readonly string[] KubeletCheckpoints = ["cpu_manager_state", "memory_manager_state"];
 
-    private readonly NodeFileRepairer _files = new(paths, time, log);
+    private readonly FileRepair _files = new(paths, time, log);
     private readonly List<string> _problems = [];
 
     /// <summary>Repairs node.json and reads it; null if the node has no usable one. The caller need not hold the agent's lock.</summary>
@@ -90,7 +90,7 @@ public sealed class NodeFileRepair(NodePaths paths, TimeProvider time, Action<st
     {
         if (
             LastGood() is not { } good
-            || NodeFileRepairer.TryLoad(() => StagedRevisionStore.NodeOf(paths, good))
+            || FileRepair.TryLoad(() => StagedRevisionStore.NodeOf(paths, good))
                 is not { Name: not null, Ip: not null, Endpoint: not null } staged
         )
         {
@@ -99,7 +99,7 @@ public sealed class NodeFileRepair(NodePaths paths, TimeProvider time, Action<st
 
         var node = staged with
         {
-            Endpoint = NodeFileRepairer.TryLoad(() => RevisionSettingsFile.TryRead(paths))?.ControlPlaneEndpoint ?? staged.Endpoint,
+            Endpoint = FileRepair.TryLoad(() => RevisionSettingsFile.TryRead(paths))?.ControlPlaneEndpoint ?? staged.Endpoint,
         };
         _files.SetAside(paths.NodeIdentityFile);
         node.Save(paths);
@@ -108,8 +108,8 @@ public sealed class NodeFileRepair(NodePaths paths, TimeProvider time, Action<st
     }
 
     private long? LastGood() =>
-        NodeFileRepairer.TryLoad(() => AgentState.Load(paths))?.LastGood
-        ?? NodeFileRepairer.TryLoad(() => AgentState.Load(paths.SparesOf(paths.AgentStateFile)))?.LastGood;
+        FileRepair.TryLoad(() => AgentState.Load(paths))?.LastGood
+        ?? FileRepair.TryLoad(() => AgentState.Load(paths.SparesOf(paths.AgentStateFile)))?.LastGood;
 
     private void Try<T>(Func<T> repair) =>
         Try(() =>
@@ -137,10 +137,8 @@ public sealed class NodeFileRepair(NodePaths paths, TimeProvider time, Action<st
 
     private void Settings(NodeIdentity node)
     {
-        var hadDamagedKeys = _files.SetAsideIfDamaged(paths.At(RevisionKeyFingerprints.FilePath), () =>
-            RevisionSettingsFile.KmsEndpoints(paths)
-        );
-        _files.SetAsideIfDamaged(paths.At(AgentAppliedSettings.FilePath), () => RevisionSettingsFile.TryRead(paths));
+        var hadDamagedKeys = _files.SetAsideIfDamaged(paths.At(RevisionKeys.FilePath), () => RevisionSettingsFile.KmsEndpoints(paths));
+        _files.SetAsideIfDamaged(paths.At(NodeSettings.FilePath), () => RevisionSettingsFile.TryRead(paths));
         var state = AgentState.Load(paths);
         if (state.LastGood is null || (Staged(node, state.Effective) ?? Staged(node, state.LastGood)) is not { } target)
             return;
@@ -164,8 +162,8 @@ public sealed class NodeFileRepair(NodePaths paths, TimeProvider time, Action<st
         if (lost.Count == 0)
             return;
 
-        if (NodeFileRepairer.TryLoad(() => ClusterKeySet.TryLoad(paths)) is { } signers)
-            NodeCredentialWriter.EnsureControlPlane(signers, pki, node, paths, time, null, RevisionSettingsFile.KmsEndpoints(paths));
+        if (FileRepair.TryLoad(() => SignerSet.TryLoad(paths)) is { } signers)
+            NodeCredentials.EnsureControlPlane(signers, pki, node, paths, time, null, RevisionSettingsFile.KmsEndpoints(paths));
         else
             _problems.AddRange(lost.Select(Lost));
     }
@@ -204,8 +202,8 @@ public sealed class NodeFileRepair(NodePaths paths, TimeProvider time, Action<st
         if (
             data.TryReadStamp() is { Name: not null }
             || MemberIdentity.TryLoad(paths.MembershipFile) is not { HasStarted: true } identity
-            || !EtcdIdFormatter.TryParse(identity.MemberId, out var member)
-            || !EtcdIdFormatter.TryParse(identity.ClusterId, out var cluster)
+            || !MemberId.TryParse(identity.MemberId, out var member)
+            || !MemberId.TryParse(identity.ClusterId, out var cluster)
             || WalMetadata.TryRead(paths.EtcdDataDirectory) != new WalMetadata(member, cluster)
         )
         {
@@ -272,7 +270,7 @@ public sealed class NodeFileRepair(NodePaths paths, TimeProvider time, Action<st
             paths.BinDirectory,
         ];
         foreach (var directory in open)
-            _files.KeepAccess(RealPathResolver.Real(directory), mode: null);
+            _files.KeepAccess(FileLocation.Real(directory), mode: null);
 
         string[] files =
         [

@@ -13,7 +13,7 @@ namespace Cpctl.Agent.Repair;
 /// copy, because the node must be able to run it without an API. A revision whose source is lost is archived, and the agent fetches it
 /// again.
 /// </summary>
-internal sealed class RevisionFileRepair(NodePaths paths, NodeIdentity node, NodeFileRepairer files)
+internal sealed class RevisionFileRepair(NodePaths paths, NodeIdentity node, FileRepair files)
 {
     public void Run(IReadOnlyList<ManifestFile> manifests)
     {
@@ -27,13 +27,13 @@ internal sealed class RevisionFileRepair(NodePaths paths, NodeIdentity node, Nod
             if (!Directory.Exists(paths.Revision(number)))
                 continue;
 
-            if (NodeFileRepairer.TryLoad(() => staged.TryLoad(number)) is not null)
+            if (FileRepair.TryLoad(() => staged.TryLoad(number)) is not null)
             {
                 staged.CompleteIndex(number);
                 continue;
             }
 
-            var source = NodeFileRepairer.TryLoad(() => staged.ReadSource(number));
+            var source = FileRepair.TryLoad(() => staged.ReadSource(number));
             files.SetAside(paths.Revision(number));
             if (source is not null)
                 staged.Stage(source, SlotOf(source, manifests), previous: null);

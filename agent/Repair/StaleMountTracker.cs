@@ -38,7 +38,7 @@ internal sealed partial class StaleMountTracker(NodePaths paths)
     }
 
     /// <summary>The pods whose containers still mount a deleted host directory that has since been recreated.</summary>
-    public IReadOnlyList<string> Observe(IReadOnlyList<ObservedStaticPod> runs)
+    public IReadOnlyList<string> Observe(IReadOnlyList<RuntimePod> runs)
     {
         var running = runs.Where(run => run is { IsRunning: true, ContainerId: not null }).ToList();
         _containers.UnionWith(running.Where(run => _pods.Contains(run.PodName)).Select(run => run.ContainerId!));

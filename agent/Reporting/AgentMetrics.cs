@@ -95,7 +95,7 @@ public static class AgentMetrics
     [Info, Target, Current, LastGood, Failed, Phase, ApiReachable, LastTurn, Ready, Revision, Restarts, Expiry, RenewalDue];
 
     /// <param name="check">The newest report; null before the first.</param>
-    public static void Observe(Meter meter, Func<AgentNodeReport?> check)
+    public static void Observe(Meter meter, Func<NodeReport?> check)
     {
         Info.Observe(meter, () => check() is { } report ? [Info.Of(1, report.Node.Metadata.Name ?? "", report.Node.Spec.Role)] : []);
         Target.Observe(meter, () => check()?.Node.Spec.TargetRevision);
@@ -126,7 +126,7 @@ public static class AgentMetrics
         );
     }
 
-    private static ControlPlaneNodeStatus? Status(Func<AgentNodeReport?> check) => check()?.Node.Status;
+    private static ControlPlaneNodeStatus? Status(Func<NodeReport?> check) => check()?.Node.Status;
 
-    private static IReadOnlyList<ComponentStatus> Components(Func<AgentNodeReport?> check) => Status(check)?.Components ?? [];
+    private static IReadOnlyList<ComponentStatus> Components(Func<NodeReport?> check) => Status(check)?.Components ?? [];
 }

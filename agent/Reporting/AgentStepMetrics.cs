@@ -35,7 +35,7 @@ public sealed class AgentStepMetrics(Meter meter, TimeProvider time)
     private readonly Counter<double> _refusals = Refusals.CreateCounter(meter);
     private long _since;
     private long? _target;
-    private DisruptionDenialReason _refusing;
+    private DisruptionBlocker _refusing;
 
     /// <summary>All definitions, for the generated metrics reference.</summary>
     public static IReadOnlyList<MetricDefinition> All { get; } = [Steps, Applied, Refusals];
@@ -47,9 +47,9 @@ public sealed class AgentStepMetrics(Meter meter, TimeProvider time)
     }
 
     /// <param name="gate">The rule that keeps this node's etcd member from being stopped; None if no rule does.</param>
-    public void Gate(DisruptionDenialReason gate)
+    public void Gate(DisruptionBlocker gate)
     {
-        if (gate != _refusing && gate != DisruptionDenialReason.None)
+        if (gate != _refusing && gate != DisruptionBlocker.None)
             _refusals.Add(1, Refusals.Tags($"{gate}"));
 
         _refusing = gate;

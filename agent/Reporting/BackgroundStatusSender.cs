@@ -13,7 +13,7 @@ namespace Cpctl.Agent.Reporting;
 /// Sends the status whenever it changes, and periodically as a heartbeat. Runs in the background, so that an unresponsive API does not
 /// block work on the node, and work that hangs is still reported.
 /// </summary>
-internal sealed class BackgroundStatusSender(IAgentClusterClient api, FailureTracker failures, TimeProvider time, ILogger logger)
+internal sealed class BackgroundStatusSender(IAgentApi api, FailureTracker failures, TimeProvider time, ILogger logger)
 {
     private static readonly TimeSpan Retry = TimeSpan.FromSeconds(1);
 

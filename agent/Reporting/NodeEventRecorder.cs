@@ -22,12 +22,12 @@ internal sealed class NodeEventRecorder(NodeIdentity identity, Func<ControlPlane
     public void Waiting(ApplyStep.Wait? wait, NodeObservation? node)
     {
         var refusal =
-            wait is { Key: ConditionWaitTimerKeys.Others, Component: ComponentNames.Etcd }
+            wait is { Key: WaitTimerKeys.Others, Component: ComponentNames.Etcd }
             && node is { Etcd.Gate: { IsAllowed: false } gate }
             && wait.Reason.EndsWith(gate.Reason, StringComparison.Ordinal)
                 ? gate
                 : null;
-        metrics.Gate(refusal?.Rule ?? DisruptionDenialReason.None);
+        metrics.Gate(refusal?.Rule ?? DisruptionBlocker.None);
         if (refusal is not null && refusal.Reason != _refusal)
             Enqueue(EventContent.Normal(EventReasons.GateWaits, wait!.Reason));
 

@@ -74,8 +74,8 @@ internal static class NodeStatusBuilder
         {
             ApplyStep.Idle => isFailed ? AgentPhases.Failed : AgentPhases.Ready,
             _ when isFailed => AgentPhases.FallingBack,
-            ApplyStep.Wait { Key: ConditionWaitTimerKeys.Settled } => AgentPhases.Verifying,
-            _ when ConditionWaitTimerKeys.IsHeldUp(node, step) && !node.IsCommitted => AgentPhases.Waiting,
+            ApplyStep.Wait { Key: WaitTimerKeys.Settled } => AgentPhases.Verifying,
+            _ when WaitTimerKeys.IsHeldUp(node, step) && !node.IsCommitted => AgentPhases.Waiting,
             ApplyStep.Wait when node.IsCommitted => AgentPhases.Degraded,
             _ => AgentPhases.Applying,
         };
@@ -117,14 +117,14 @@ internal static class NodeStatusBuilder
             ? $"; its container last exited with code {end.ExitCode}{(end.Cause is null ? "" : $": \"{end.Cause}\"")}"
             : "";
 
-    private static ObservedStaticPod? Old(NodeObservation node, DesiredStaticPod pod) =>
+    private static RuntimePod? Old(NodeObservation node, DesiredStaticPod pod) =>
         node.LiveRunsOf(pod.Component).FirstOrDefault(run => run.IsRunning);
 
     /// <summary>The kubelet's status. A kubelet with new settings is ready only when it has started its test pod.</summary>
     private static ComponentStatus Kubelet(NodeObservation node, ApplyStep? step)
     {
         var unproved =
-            node.Kubelet.IsHealthy && step is ApplyStep.Wait wait && wait.Key == ConditionWaitTimerKeys.Component(ComponentNames.Kubelet)
+            node.Kubelet.IsHealthy && step is ApplyStep.Wait wait && wait.Key == WaitTimerKeys.Component(ComponentNames.Kubelet)
                 ? wait.Reason
                 : null;
         return new()

@@ -10,10 +10,7 @@ internal sealed class OperatorProbe : IDisposable
 {
     private static readonly string Url = $"http://127.0.0.1:{ComponentPorts.Operator}/standing";
 
-    private readonly HttpClient _http = NetworkConnector.Current.Client(
-        new SocketsHttpHandler { UseProxy = false },
-        TimeSpan.FromSeconds(3)
-    );
+    private readonly HttpClient _http = Network.Current.Client(new SocketsHttpHandler { UseProxy = false }, TimeSpan.FromSeconds(3));
 
     /// <summary>Throws only on cancellation. An operator that does not answer is reported as a problem.</summary>
     public async Task<OperatorStatus> ProbeAsync(CancellationToken cancellationToken)

@@ -20,9 +20,9 @@ namespace Cpctl.Agent.Roles;
 internal sealed class NodeDemoter(
     NodePaths paths,
     NodeIdentity node,
-    IAgentClusterClient api,
+    IAgentApi api,
     ControlPlaneDependencies parts,
-    ICriClient cri,
+    ICri cri,
     Func<NodeObservation?> observation,
     TimeProvider time
 )
@@ -64,10 +64,10 @@ internal sealed class NodeDemoter(
         var spec = EffectiveSpec.Proven(cluster).WithEndpointInUse().Spec;
         var image = cluster.Status?.CpctlImage ?? spec.Images.Cpctl ?? observed.Target.Pod(ComponentNames.Agent)!.Images[0];
         var facts = new ClusterRenderInputs(worker.ClusterId, worker.Endpoint, image);
-        var content = RevisionRenderer.RenderWorker(spec, facts, NodePoolKubeletOverrides.Read(own.Spec.PoolKubelet));
+        var content = RevisionRenderer.RenderWorker(spec, facts, PoolKubelet.Read(own.Spec.PoolKubelet));
         _switch.Begin();
         DemotedNodeCredentialCleaner.Issue(
-            new LocalClusterKeySetCache(paths).Required(),
+            new LocalSignerSetCache(paths).Required(),
             PkiSettings.From(spec, worker.Endpoint),
             worker,
             uid,

@@ -35,7 +35,7 @@ internal sealed class NodeRoleSwitcher(NodePaths paths, TimeProvider time)
     /// <summary>
     /// Commits a role change whose credentials are staged. It first pulls the agent's image, without which no agent could start.
     /// </summary>
-    public async Task CommitAsync(NodeIdentity next, Revision revision, ICriClient cri, CancellationToken cancellationToken)
+    public async Task CommitAsync(NodeIdentity next, Revision revision, ICri cri, CancellationToken cancellationToken)
     {
         var agent = NodePlaceholders.Fill(revision, next, ApiServerPortSwitch.First).Single(IsAgent);
         foreach (var image in PodStartRequirements.Read(agent.Text).Images)
@@ -61,7 +61,7 @@ internal sealed class NodeRoleSwitcher(NodePaths paths, TimeProvider time)
             return null;
 
         var revision = RevisionJson.Read(File.ReadAllBytes(RevisionFile));
-        var settings = PkiSettings.From(AgentAppliedSettings.Of(revision), next.Endpoint);
+        var settings = PkiSettings.From(NodeSettings.Of(revision), next.Endpoint);
         ForgetRevisions(revision.Number);
         if (next.Role == NodeRole.Worker)
             DemotedNodeCredentialCleaner.Install(settings, next, Staging, paths);
@@ -84,7 +84,7 @@ internal sealed class NodeRoleSwitcher(NodePaths paths, TimeProvider time)
     private void ForgetRevisions(long desired)
     {
         var spares = paths.SparesOf(paths.AgentStateFile);
-        var before = NodeFileRepairer.TryLoad(() => AgentState.Load(paths)) ?? new AgentState();
+        var before = FileRepair.TryLoad(() => AgentState.Load(paths)) ?? new AgentState();
         var state = new AgentState
         {
             Desired = desired,
@@ -112,18 +112,10 @@ internal sealed class NodeRoleSwitcher(NodePaths paths, TimeProvider time)
 
     private void InstallSigners(PkiSettings settings, NodeIdentity next, Revision revision)
     {
-        var signers = ClusterKeySet.TryLoad(Staging) ?? throw new InvalidDataException($"{Staging.SignersFile} is missing");
+        var signers = SignerSet.TryLoad(Staging) ?? throw new InvalidDataException($"{Staging.SignersFile} is missing");
         signers.Save(paths);
         AtomicFile.Write(paths.SealingKeyFile, File.ReadAllText(Staging.SealingKeyFile), FileModes.Secret);
-        NodeCredentialWriter.EnsureControlPlane(
-            signers,
-            settings,
-            next,
-            paths,
-            time,
-            null,
-            RevisionKeyFingerprints.Of(revision)?.KmsEndpoints ?? []
-        );
+        NodeCredentials.EnsureControlPlane(signers, settings, next, paths, time, null, RevisionKeys.Of(revision)?.KmsEndpoints ?? []);
     }
 
     private static bool IsAgent(RevisionFile file) => file is { Component: ComponentNames.Agent, IsManifest: true };

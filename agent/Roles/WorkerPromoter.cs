@@ -27,7 +27,7 @@ internal sealed class WorkerPromoter(
     NodeIdentity node,
     WorkerAgentClusterClient api,
     IKubernetesClient client,
-    ICriClient cri,
+    ICri cri,
     Func<bool> isSettled,
     TimeProvider time,
     ILogger logger
@@ -94,7 +94,7 @@ internal sealed class WorkerPromoter(
     {
         var trusted = await File.ReadAllTextAsync(Path.Combine(paths.PkiDirectory, "ca.crt"), cancellationToken);
         var join = new NodeJoinClient(client, _switch.Staging, time);
-        var authorities = CaBundleParser.Read(trusted);
+        var authorities = AuthorityBundle.Read(trusted);
         if (spec.Role == NodeRoles.Worker || !authorities.Any(one => join.HasIdentity(node.Name, node.Ip, NodeRole.ControlPlane, one)))
             await join.RequestIdentityAsync(node.Name, node.Ip, NodeRole.ControlPlane, authorities[0], waiting: null, cancellationToken);
 

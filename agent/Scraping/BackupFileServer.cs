@@ -15,7 +15,7 @@ internal sealed class BackupFileServer(Func<ControlPlane?> controlPlane)
     public const string Prefix = "/backups/";
 
     /// <summary>Sends the requested backup file and returns null, or else returns the error reply.</summary>
-    public async Task<HttpReply?> AnswerAsync(IHttpRequestFeature request, MetricsPortConnection connection, IFeatureCollection context)
+    public async Task<HttpReply?> AnswerAsync(IHttpRequestFeature request, ScrapeConnection connection, IFeatureCollection context)
     {
         var cluster = controlPlane();
         if (!IsMember(connection.Holder, cluster))

@@ -16,7 +16,7 @@ internal sealed class ComponentMetricsProxy : IDisposable
 
     /// <param name="tls">Provides the agent's certificate, because controller manager and scheduler require authentication.</param>
     public ComponentMetricsProxy(MetricsPortTls tls) =>
-        _http = NetworkConnector.Current.Client(
+        _http = Network.Current.Client(
             new SocketsHttpHandler
             {
                 UseProxy = false,

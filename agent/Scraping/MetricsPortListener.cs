@@ -49,7 +49,7 @@ internal sealed class MetricsPortListener(IPEndPoint address, MetricsPortTls tls
         options.Listen(EndPoint, port =>
         {
             port.Protocols = HttpProtocols.Http1;
-            port.Use(http => connection => ServeAsync((MetricsPortConnection)connection, http, closing));
+            port.Use(http => connection => ServeAsync((ScrapeConnection)connection, http, closing));
         });
 
         // Kestrel gets no logger, so that clients without credentials can't fill the agent's log.
@@ -70,7 +70,7 @@ internal sealed class MetricsPortListener(IPEndPoint address, MetricsPortTls tls
                 client = await _socket.AcceptAsync(_closing.Token);
                 var from = (client.RemoteEndPoint as IPEndPoint)?.Address ?? IPAddress.None;
                 if (await _places.TakeAsync(from, _closing.Token) is { } place)
-                    return new MetricsPortConnection(client, place, time, logger);
+                    return new ScrapeConnection(client, place, time, logger);
                 client.Dispose();
             }
         }
@@ -91,7 +91,7 @@ internal sealed class MetricsPortListener(IPEndPoint address, MetricsPortTls tls
         return ValueTask.CompletedTask;
     }
 
-    private async Task ServeAsync(MetricsPortConnection connection, ConnectionDelegate http, CancellationToken closing)
+    private async Task ServeAsync(ScrapeConnection connection, ConnectionDelegate http, CancellationToken closing)
     {
         // Set the failure tracker again, because Kestrel does not pass its creator's execution context on to connections.
         FailureTracker.Current = _failures;

@@ -10,13 +10,9 @@ namespace Cpctl.Agent.Scraping;
 /// <summary>Serves the node's metrics to a remote Prometheus while spec.metrics enables that.</summary>
 /// <param name="address">The node's address and metrics port.</param>
 /// <param name="isEnabled">Polled every few seconds.</param>
-internal sealed class MetricsServer(
-    IPEndPoint address,
-    Func<bool> isEnabled,
-    MetricsRequestHandler handler,
-    TimeProvider time,
-    ILogger logger
-) : IController, IDisposable
+internal sealed class MetricsServer(IPEndPoint address, Func<bool> isEnabled, ScrapeHandler handler, TimeProvider time, ILogger logger)
+    : IController,
+        IDisposable
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
@@ -28,7 +24,7 @@ internal sealed class MetricsServer(
     {
         try
         {
-            await AgentOperatingSystem.Current.ServeMetricsAsync(
+            await AgentHost.Current.ServeMetricsAsync(
                 () => new PeriodicLoop(Name, time).RunAsync(_ => FollowAsync(), Interval, cancellationToken),
                 cancellationToken
             );

@@ -18,9 +18,9 @@ namespace Cpctl.Agent.Shutdown;
 internal sealed class PreStopHook(
     NodePaths paths,
     PodObserver pods,
-    ICriClient cri,
+    ICri cri,
     ShutdownRequest shutdown,
-    AgentStatusCache view,
+    AgentStatusView view,
     TimeProvider time
 )
 {

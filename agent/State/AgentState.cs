@@ -80,7 +80,7 @@ internal sealed record AgentState
     /// <summary>The image registry settings in use, as JSON; they are restored if new ones fail. Null until any have been read.</summary>
     public string? Registries { get; init; }
 
-    /// <summary>The <see cref="PendingRegistryCredentials.Version"/> of the image registry credentials that the node has applied.</summary>
+    /// <summary>The <see cref="PendingCredentials.Version"/> of the image registry credentials that the node has applied.</summary>
     public string? CredentialsVersion { get; init; }
 
     /// <summary>The last known client URLs of the etcd members, for finding them while no API is up.</summary>

@@ -22,7 +22,7 @@ internal sealed class AgentStateStore(NodePaths paths)
     public (string? Id, string? Retry, string Reason)? FailedRegistries { get; set; }
 
     /// <summary>The cluster's registry credentials; null until their Secret has been looked up.</summary>
-    public PendingRegistryCredentials? PendingCredentials { get; set; }
+    public PendingCredentials? PendingCredentials { get; set; }
 
     /// <summary>Applies and saves a change before it returns. Locks, because the local API also changes the state.</summary>
     public void Update(Func<AgentState, AgentState> change)
@@ -34,18 +34,18 @@ internal sealed class AgentStateStore(NodePaths paths)
             {
                 changed.Save(paths);
                 State = changed;
-                NodeFileRepairer.UpdateSpare(paths, at => at.AgentStateFile);
+                FileRepair.UpdateSpare(paths, at => at.AgentStateFile);
             }
         }
     }
 
     /// <summary>Rewrites agent-state.json from memory if the file is missing or differs.</summary>
-    public void Repair(NodeFileRepairer files)
+    public void Repair(FileRepair files)
     {
         lock (_gate)
         {
             var content = State.ToBytes();
-            if (NodeFileRepairer.TryLoad(() => AgentState.Load(paths).ToBytes())?.SequenceEqual(content) != true)
+            if (FileRepair.TryLoad(() => AgentState.Load(paths).ToBytes())?.SequenceEqual(content) != true)
                 files.Restore(paths.AgentStateFile, content);
         }
     }

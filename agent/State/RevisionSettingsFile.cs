@@ -15,7 +15,7 @@ internal static class RevisionSettingsFile
             AtomicFile.Write(paths.At(file.Path), file.Text, FileModes.Secret);
 
         // Delete the file of key fingerprints if this revision has none, as after a rollback to a revision from before any key rotation.
-        var keys = paths.At(RevisionKeyFingerprints.FilePath);
+        var keys = paths.At(RevisionKeys.FilePath);
         if (File.Exists(keys) && !files.Any(file => file.Component == ComponentNames.Keys))
             File.Delete(keys);
 
@@ -28,15 +28,15 @@ internal static class RevisionSettingsFile
     /// <exception cref="InvalidDataException">The file is malformed.</exception>
     public static ControlPlaneSpec? TryRead(NodePaths paths)
     {
-        var path = paths.At(AgentAppliedSettings.FilePath);
-        return File.Exists(path) ? AgentAppliedSettings.Read(File.ReadAllText(path)) : null;
+        var path = paths.At(NodeSettings.FilePath);
+        return File.Exists(path) ? NodeSettings.Read(File.ReadAllText(path)) : null;
     }
 
     /// <summary>The KMS plugin endpoints of the revision that the node was last prepared for.</summary>
     /// <exception cref="InvalidDataException">The file is malformed.</exception>
     public static IReadOnlyList<string> KmsEndpoints(NodePaths paths)
     {
-        var path = paths.At(RevisionKeyFingerprints.FilePath);
-        return File.Exists(path) ? RevisionKeyFingerprints.Read(path, File.ReadAllText(path)).KmsEndpoints ?? [] : [];
+        var path = paths.At(RevisionKeys.FilePath);
+        return File.Exists(path) ? RevisionKeys.Read(path, File.ReadAllText(path)).KmsEndpoints ?? [] : [];
     }
 }

@@ -13,18 +13,16 @@ namespace Cpctl.Agent.State;
 internal sealed record TargetRevision(long Number, int Slot, IReadOnlyList<DesiredStaticPod> Pods, IReadOnlyList<RevisionFile> Files)
 {
     private ControlPlaneSpec? Settings { get; } =
-        Files.FirstOrDefault(file => file.Component == ComponentNames.Settings) is { } settings
-            ? AgentAppliedSettings.Read(settings.Text)
-            : null;
+        Files.FirstOrDefault(file => file.Component == ComponentNames.Settings) is { } settings ? NodeSettings.Read(settings.Text) : null;
 
     /// <summary>The id of the kubelet settings that this node's NodePool overrides; null if it overrides none.</summary>
-    public string? PoolKubeletId { get; } = NodePoolKubeletOverrides.IdIn(Files);
+    public string? PoolKubeletId { get; } = PoolKubelet.IdIn(Files);
 
     /// <summary>The kubelet that the node extracts from an image; null for the one installed on the machine.</summary>
     public KubeletBinary? KubeletBinary { get; } = KubeletBinary.In(Files);
 
     /// <summary>The endpoints of the KMS plugins that the API server needs to become ready.</summary>
-    public IReadOnlyList<string> KmsEndpoints { get; } = RevisionKeyFingerprints.KmsEndpoints(Files);
+    public IReadOnlyList<string> KmsEndpoints { get; } = RevisionKeys.KmsEndpoints(Files);
 
     /// <summary>The KMS plugin that the spec names; null for none.</summary>
     public KmsSpec? Kms => Settings?.Encryption.Kms;
@@ -46,7 +44,7 @@ internal sealed record TargetRevision(long Number, int Slot, IReadOnlyList<Desir
 
     /// <summary>How long this revision's API server keeps serving after SIGTERM.</summary>
     public TimeSpan ShutdownDelay =>
-        Pod(ComponentNames.ApiServer) is { } server ? AgentAppliedSettings.ShutdownDelay(server.Manifest) : TimeSpan.Zero;
+        Pod(ComponentNames.ApiServer) is { } server ? NodeSettings.ShutdownDelay(server.Manifest) : TimeSpan.Zero;
 
     /// <summary>The revision's Kubernetes version; null for a revision without settings.</summary>
     public ReleaseVersion? Version => Settings is { } settings ? ReleaseVersion.TryParse(settings.Version) : null;

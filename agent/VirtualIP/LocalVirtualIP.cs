@@ -19,7 +19,7 @@ public sealed class LocalVirtualIP(VirtualIPSpec spec, IReadOnlyCollection<strin
     {
         get
         {
-            var links = AgentOperatingSystem.Current.Links.Select(link => link.Index).ToHashSet();
+            var links = AgentHost.Current.Links.Select(link => link.Index).ToHashSet();
             return _addresses.All(address => links.Contains(address.Link.Index));
         }
     }
@@ -32,7 +32,7 @@ public sealed class LocalVirtualIP(VirtualIPSpec spec, IReadOnlyCollection<strin
 
     public string? Locate()
     {
-        var links = AgentOperatingSystem.Current.Links;
+        var links = AgentHost.Current.Links;
         var addresses = new List<ExpiringIpAddress>();
         foreach (var address in spec.Address.Split(',').Select(IPAddress.Parse))
         {
@@ -50,7 +50,7 @@ public sealed class LocalVirtualIP(VirtualIPSpec spec, IReadOnlyCollection<strin
 
     public async Task<string?> FindConflictAsync(CancellationToken cancellationToken)
     {
-        var own = AgentOperatingSystem.Current.Links.Select(link => link.Mac).ToList();
+        var own = AgentHost.Current.Links.Select(link => link.Mac).ToList();
         var problems = await Task.WhenAll(_addresses.Select(address => FindOwnerAsync(address, own, cancellationToken)));
         return problems.FirstOrDefault(problem => problem is not null);
     }
@@ -58,7 +58,7 @@ public sealed class LocalVirtualIP(VirtualIPSpec spec, IReadOnlyCollection<strin
     public void Renew(TimeSpan lifetime)
     {
         foreach (var address in _addresses)
-            AgentOperatingSystem.Current.Renew(address, lifetime);
+            AgentHost.Current.Renew(address, lifetime);
     }
 
     public void Announce()
@@ -67,7 +67,7 @@ public sealed class LocalVirtualIP(VirtualIPSpec spec, IReadOnlyCollection<strin
         {
             try
             {
-                AgentOperatingSystem.Current.Announce(address);
+                AgentHost.Current.Announce(address);
             }
             catch (SocketException)
             {
@@ -79,7 +79,7 @@ public sealed class LocalVirtualIP(VirtualIPSpec spec, IReadOnlyCollection<strin
     public void Remove()
     {
         foreach (var address in _addresses)
-            AgentOperatingSystem.Current.Remove(address);
+            AgentHost.Current.Remove(address);
     }
 
     private static async Task<string?> FindOwnerAsync(
@@ -90,7 +90,7 @@ public sealed class LocalVirtualIP(VirtualIPSpec spec, IReadOnlyCollection<strin
     {
         try
         {
-            return await AgentOperatingSystem.Current.FindOwnerAsync(address, own, cancellationToken) is { } other
+            return await AgentHost.Current.FindOwnerAsync(address, own, cancellationToken) is { } other
                 ? $"another machine has {address.Address}: its MAC address is {Text(other)}"
                 : null;
         }

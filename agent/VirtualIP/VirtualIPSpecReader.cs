@@ -17,7 +17,7 @@ internal sealed class VirtualIPSpecReader(NodePaths paths)
     /// <summary>Reads spec.virtualIP; null for none. If the file can't be read, returns the previous value.</summary>
     public VirtualIPSpec? Read()
     {
-        var written = File.GetLastWriteTimeUtc(paths.At(AgentAppliedSettings.FilePath));
+        var written = File.GetLastWriteTimeUtc(paths.At(NodeSettings.FilePath));
         if (written == _written)
             return _spec;
 

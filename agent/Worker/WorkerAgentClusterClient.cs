@@ -19,7 +19,7 @@ namespace Cpctl.Agent.Worker;
 /// revisions itself, from the ControlPlane. It needs no permission to read its ControlPlaneNode either: the response to each status patch
 /// contains the spec that the operator has assigned.
 /// </summary>
-internal sealed class WorkerAgentClusterClient : IAgentClusterClient
+internal sealed class WorkerAgentClusterClient : IAgentApi
 {
     /// <summary>Status fields that only control-plane nodes report. A worker clears them, because they remain after a demotion.</summary>
     private static readonly string[] ControlPlaneFields = ["etcd", "operator", "signers"];
@@ -106,7 +106,7 @@ internal sealed class WorkerAgentClusterClient : IAgentClusterClient
     /// would otherwise be removed and then added again.
     /// </summary>
     public NodeImageRegistries? Registries =>
-        _hasAnswer && ControlPlane is { } cluster && !BatchRolloutPauseRule.HoldsAgents(cluster)
+        _hasAnswer && ControlPlane is { } cluster && !BatchRolloutHold.HoldsAgents(cluster)
             ? new(cluster.Spec.Registries, _poolRegistries)
             : null;
 
@@ -200,7 +200,7 @@ internal sealed class WorkerAgentClusterClient : IAgentClusterClient
     /// </summary>
     private void UpdateAssignment(ControlPlaneNode node)
     {
-        var poolKubelet = NodePoolKubeletOverrides.IsRestored(node) ? _memory.State.PoolKubelet : node.Spec.PoolKubelet;
+        var poolKubelet = PoolKubelet.IsRestored(node) ? _memory.State.PoolKubelet : node.Spec.PoolKubelet;
         var isSame = (node.Spec.WorkerSettings, node.Spec.Retry) == (Assigned?.WorkerSettings, Assigned?.Retry);
         Assigned = node.Spec;
         if (isSame && poolKubelet == _memory.State.PoolKubelet && _renderedFor.SequenceEqual(_capabilities()))
@@ -232,9 +232,7 @@ internal sealed class WorkerAgentClusterClient : IAgentClusterClient
             return;
 
         // A newly created ControlPlane may name the agent's image in neither spec nor status. Then keep the last revision's image.
-        var image = controlPlane.Spec.Images.Cpctl
-            ?? controlPlane.Status?.CpctlImage
-            ?? (last is null ? null : ComponentImages.OfAgent(last));
+        var image = controlPlane.Spec.Images.Cpctl ?? controlPlane.Status?.CpctlImage ?? (last is null ? null : Images.OfAgent(last));
         if (image is null)
             return;
         var facts = new ClusterRenderInputs(_node.ClusterId, _node.Endpoint, image)
@@ -247,7 +245,7 @@ internal sealed class WorkerAgentClusterClient : IAgentClusterClient
         var content = RevisionRenderer.RenderWorker(
             settings is null ? spec : WorkerSettings.Over(spec, settings)!,
             facts,
-            NodePoolKubeletOverrides.Read(_memory.State.PoolKubelet),
+            PoolKubelet.Read(_memory.State.PoolKubelet),
             settings
         );
         _latest = last is not null && last.Content.Hash == content.Hash ? last : Revision.After(last, content);

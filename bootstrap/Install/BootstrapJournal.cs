@@ -9,6 +9,5 @@ public static class BootstrapJournal
     /// <summary>
     /// Returns the journal entry that marks bootstrap as finished; null if it never finished or the node was reset since.
     /// </summary>
-    public static PhaseJournalEntry? Finished(NodePaths paths) =>
-        PhaseJournalReader.Finished(paths.BootstrapJournal, BootstrapPhaseNames.Done);
+    public static PhaseJournalEntry? Finished(NodePaths paths) => PhaseJournalReader.Finished(paths.BootstrapJournal, PhaseNames.Done);
 }

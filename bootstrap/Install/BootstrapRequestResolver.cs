@@ -14,12 +14,12 @@ namespace Cpctl.Bootstrap.Install;
 /// <summary>
 /// Combines the user's arguments, the machine's defaults and the saved settings of an interrupted run into one installation request.
 /// </summary>
-public sealed class BootstrapRequestResolver(IHost host, ICriClient cri, NodePaths paths, TimeProvider time)
+public sealed class BootstrapRequestResolver(IHost host, ICri cri, NodePaths paths, TimeProvider time)
 {
     /// <param name="Record">The settings to install with.</param>
     /// <param name="IsResumed">Whether an interrupted installation is being resumed.</param>
     /// <param name="AlreadyDone">The message to print when the node is already installed; otherwise null.</param>
-    public sealed record ResolvedBootstrapRequest(SavedBootstrapSettings Record, bool IsResumed, string? AlreadyDone)
+    public sealed record BootstrapInput(SavedBootstrapSettings Record, bool IsResumed, string? AlreadyDone)
     {
         /// <summary>The CAs that the user provided.</summary>
         public CaImportResult Provided { get; init; } = CaImportResult.None;
@@ -32,7 +32,7 @@ public sealed class BootstrapRequestResolver(IHost host, ICriClient cri, NodePat
     }
 
     /// <exception cref="CpctlException">Exit code 2: bad input. Exit code 3: an installation began with other settings.</exception>
-    public async Task<ResolvedBootstrapRequest> ResolveAsync(BootstrapArguments arguments, CancellationToken cancellationToken)
+    public async Task<BootstrapInput> ResolveAsync(BootstrapArguments arguments, CancellationToken cancellationToken)
     {
         var provided = Provided(arguments.Authorities);
         var credentials = arguments.RegistryCredentials is { } file ? DockerConfigCredentials.Read(file) : null;
@@ -47,11 +47,7 @@ public sealed class BootstrapRequestResolver(IHost host, ICriClient cri, NodePat
                 RefuseDrift(begun.WithoutFiles(), given with { Given = ManifestFileLoader.RemoveFrom(given.Given, begun.Manifests) });
             else
                 RefuseDrift(begun, given);
-            return new ResolvedBootstrapRequest(begun, IsResumed: true, AlreadyDone: null)
-            {
-                Provided = provided,
-                RegistryCredentials = credentials,
-            };
+            return new BootstrapInput(begun, IsResumed: true, AlreadyDone: null) { Provided = provided, RegistryCredentials = credentials };
         }
 
         if (BootstrapJournal.Finished(paths) is { } finished && NodeIdentity.TryLoad(paths) is { } identity)
@@ -59,14 +55,14 @@ public sealed class BootstrapRequestResolver(IHost host, ICriClient cri, NodePat
             RefuseOtherNode(arguments, identity);
             var text =
                 $"This node ({identity.Name}) already runs the control plane of cluster {identity.ClusterId} "
-                + $"at {identity.Endpoint} since {ReadableTimeFormatter.Minutes(finished.Time)}. Nothing to do."
+                + $"at {identity.Endpoint} since {ReadableTime.Minutes(finished.Time)}. Nothing to do."
                 + $"{Environment.NewLine}To change its settings: kubectl edit controlplane cluster{Environment.NewLine}";
-            return new ResolvedBootstrapRequest(given, IsResumed: false, text);
+            return new BootstrapInput(given, IsResumed: false, text);
         }
 
         var completion = new NewClusterDefaults(cri) { RequiresImage = !arguments.ChecksOnly, Environment = host.Variable };
-        var complete = await completion.CompleteAsync(given.Given, new NodeNameAndAddress(given.NodeName, given.NodeIp), cancellationToken);
-        return new ResolvedBootstrapRequest(given with { ControlPlane = complete }, IsResumed: false, AlreadyDone: null)
+        var complete = await completion.CompleteAsync(given.Given, new NodeNaming(given.NodeName, given.NodeIp), cancellationToken);
+        return new BootstrapInput(given with { ControlPlane = complete }, IsResumed: false, AlreadyDone: null)
         {
             Provided = provided,
             RegistryCredentials = credentials,
@@ -91,12 +87,12 @@ public sealed class BootstrapRequestResolver(IHost host, ICriClient cri, NodePat
 
     private async Task<SavedBootstrapSettings> GivenAsync(BootstrapArguments arguments, CancellationToken cancellationToken)
     {
-        var node = NodeNameAndAddress.From(arguments.NodeName, arguments.NodeIp, host);
+        var node = NodeNaming.From(arguments.NodeName, arguments.NodeIp, host);
         var config = arguments.Config is { } file
-            ? await ClusterConfigFileLoader.ReadNewClusterAsync(file, cancellationToken)
+            ? await ConfigFile.ReadNewClusterAsync(file, cancellationToken)
             : await DefaultAsync(cancellationToken);
         if (arguments.Image is { } image)
-            config = ClusterConfigFileLoader.WithImage(config, image);
+            config = ConfigFile.WithImage(config, image);
         var manifests = await ManifestFileLoader.ReadAsync(arguments.Manifests, cancellationToken);
         config = ManifestFileLoader.AddTo(config, manifests);
         var objects = await ExtraFileReader.ReadAsync(arguments.Objects, cancellationToken);
@@ -116,7 +112,7 @@ public sealed class BootstrapRequestResolver(IHost host, ICriClient cri, NodePat
         var standard = new ControlPlane { Metadata = { Name = ControlPlane.OnlyName }, Spec = { Version = version ?? "" } };
 
         // Skip validation if there is no kubelet to read the Kubernetes version from. Preflight reports that and stops the installation.
-        return version is null ? standard : ClusterConfigFileLoader.RequireRunnable(standard, "the standard configuration");
+        return version is null ? standard : ConfigFile.RequireRunnable(standard, "the standard configuration");
     }
 
     private static void RefuseDrift(SavedBootstrapSettings begun, SavedBootstrapSettings given)

@@ -11,11 +11,11 @@ using Cpctl.NodeLocal.Phases;
 namespace Cpctl.Bootstrap.Install;
 
 /// <summary>Runs the phases that turn a bare machine into the first node of a self-hosted control plane.</summary>
-public sealed class BootstrapSequence(NodeCommandDependencies services, ICriClient cri)
+public sealed class BootstrapSequence(NodeServices services, ICri cri)
 {
     /// <returns>The closing message for the user.</returns>
     public async Task<string> RunAsync(
-        BootstrapRequestResolver.ResolvedBootstrapRequest request,
+        BootstrapRequestResolver.BootstrapInput request,
         IPhaseProgress progress,
         CancellationToken cancellationToken
     )
@@ -31,7 +31,7 @@ public sealed class BootstrapSequence(NodeCommandDependencies services, ICriClie
         };
         var slots = new ApiServerPortSwitch(services.Paths, services.Time);
         var guard = new SharedEndpointGuard(installation, slots);
-        var objects = new CreateApiObjectsPhase(installation, guard);
+        var objects = new ObjectsPhase(installation, guard);
         await using var holder = BootstrapVirtualIPHolder.Begin(installation, progress.Warn);
         await using var etcd = new EtcdPhase(installation);
         await new PhaseRunner(journal, progress).RunAsync(
@@ -55,16 +55,13 @@ public sealed class BootstrapSequence(NodeCommandDependencies services, ICriClie
     }
 
     /// <summary>Runs the preflight checks without changing the machine.</summary>
-    public Task<PreflightReport> PreflightAsync(
-        BootstrapRequestResolver.ResolvedBootstrapRequest request,
-        CancellationToken cancellationToken
-    ) =>
+    public Task<PreflightReport> PreflightAsync(BootstrapRequestResolver.BootstrapInput request, CancellationToken cancellationToken) =>
         PreflightRunner
             .Standard(services.Host, cri, services.Time)
             .RunAsync(InstallPreflightInputBuilder.Subject(request, services.Paths), cancellationToken);
 
     private async Task CheckAsync(
-        BootstrapRequestResolver.ResolvedBootstrapRequest request,
+        BootstrapRequestResolver.BootstrapInput request,
         IPhaseProgress progress,
         CancellationToken cancellationToken
     )

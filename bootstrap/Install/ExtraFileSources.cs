@@ -18,7 +18,7 @@ public sealed record ExtraFileSources(IReadOnlyList<Secret> Secrets, IReadOnlyLi
 
     public int Count => Secrets.Count + ConfigMaps.Count;
 
-    public SecretAndConfigMapFiles FilesFor(ControlPlaneSpec spec) => FileSourceReader.Of(spec, Secrets, ConfigMaps);
+    public SourcedFiles FilesFor(ControlPlaneSpec spec) => FileSourceReader.Of(spec, Secrets, ConfigMaps);
 
     /// <exception cref="CpctlException">Exit code 2: the spec's extraFilesFrom needs files that these objects don't supply.</exception>
     public void RequireFor(ControlPlaneSpec spec)

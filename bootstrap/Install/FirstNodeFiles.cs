@@ -21,13 +21,13 @@ public sealed class FirstNodeFiles
     internal const int SlotPort = ApiServerPortSwitch.First;
 
     private readonly string[] _startedAtOnce;
-    private readonly NodeNameAndAddress _node;
+    private readonly NodeNaming _node;
     private readonly IReadOnlyList<RevisionFile> _files;
     private readonly string _temporaryEtcd;
 
     private FirstNodeFiles(
         Revision revision,
-        NodeNameAndAddress node,
+        NodeNaming node,
         IReadOnlyList<RevisionFile> files,
         string temporaryEtcd,
         string[] startedAtOnce
@@ -57,7 +57,7 @@ public sealed class FirstNodeFiles
         ClusterKeysStatus? keys = null
     )
     {
-        var node = new NodeNameAndAddress(identity.Name, identity.Ip);
+        var node = new NodeNaming(identity.Name, identity.Ip);
         var facts = new ClusterRenderInputs(identity.ClusterId, identity.Endpoint, spec.Images.Cpctl ?? "")
         {
             SourcedFiles = sourced ?? [],
@@ -69,12 +69,7 @@ public sealed class FirstNodeFiles
             revision,
             node,
             NodePlaceholders.Fill(revision, identity, SlotPort),
-            TemporaryEtcd.Manifest(
-                node,
-                restored is null ? TemporaryEtcd.WithQuickElection(spec) : spec,
-                ComponentImages.Etcd(spec),
-                paths
-            ),
+            TemporaryEtcd.Manifest(node, restored is null ? TemporaryEtcd.WithQuickElection(spec) : spec, Images.Etcd(spec), paths),
             [ComponentNames.ApiServer, ComponentNames.Agent, .. restored is null ? [ComponentNames.Operator] : Array.Empty<string>()]
         );
     }

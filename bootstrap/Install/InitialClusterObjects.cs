@@ -39,7 +39,7 @@ internal sealed class InitialClusterObjects(InstallContext installation, ApiStar
     {
         await Task.WhenAll(
             EnsureNamespaceAsync(WellKnownNames.SystemNamespace, cancellationToken),
-            EnsureNamespaceAsync(ClusterInfoConfigMap.Namespace, cancellationToken),
+            EnsureNamespaceAsync(ClusterInfo.Namespace, cancellationToken),
             // Create the default namespace here: on a busy machine the API server creates it so late that creating roles in it times out.
             EnsureNamespaceAsync("default", cancellationToken)
         );
@@ -115,7 +115,7 @@ internal sealed class InitialClusterObjects(InstallContext installation, ApiStar
             installation.Record.Manifests.Select(map =>
                 persistence.TryAsync(
                     () =>
-                        ManifestConfigMapStore.WriteAsync(
+                        ManifestStorage.WriteAsync(
                             Api,
                             JsonSerializer.SerializeToNode(map, ApiJson.Default.ConfigMap)!.AsObject(),
                             cancellationToken
@@ -128,7 +128,7 @@ internal sealed class InitialClusterObjects(InstallContext installation, ApiStar
     /// <summary>Publishes the cluster's endpoint and CA in cluster-info, for users and tools. Joining does not use it.</summary>
     public Task EnsureClusterInfoAsync(CancellationToken cancellationToken) =>
         ApplyAsync(
-            ClusterInfoConfigMap.Of(
+            ClusterInfo.Of(
                 installation.Spec.ClusterName,
                 installation.Endpoint,
                 installation.Signers.Cluster.Bundle,

@@ -22,11 +22,11 @@ public sealed class InstallContext(
     PhaseJournal journal,
     NodePaths paths,
     IHost host,
-    ICriClient cri,
+    ICri cri,
     TimeProvider time
 ) : IDisposable
 {
-    private ClusterKeySet? _signers;
+    private SignerSet? _signers;
     private NodeIdentity? _identity;
     private Revision? _revision;
     private IKubernetesClient? _api;
@@ -39,7 +39,7 @@ public sealed class InstallContext(
 
     public IHost Host { get; } = host;
 
-    public ICriClient Cri { get; } = cri;
+    public ICri Cri { get; } = cri;
 
     public TimeProvider Time { get; } = time;
 
@@ -54,7 +54,7 @@ public sealed class InstallContext(
 
     public ControlPlaneSpec Spec => Record.ControlPlane.Spec;
 
-    public NodeNameAndAddress Node => new(Record.NodeName, Record.NodeIp) { SecondIp = Record.SecondIp };
+    public NodeNaming Node => new(Record.NodeName, Record.NodeIp) { SecondIp = Record.SecondIp };
 
     /// <summary>The host:port at which every client reaches the cluster's API.</summary>
     public string Endpoint => Spec.ControlPlaneEndpoint ?? Node.Endpoint(ComponentPorts.ApiServer);
@@ -71,7 +71,7 @@ public sealed class InstallContext(
     public NodeFileArchiver Archive => new(Paths, Time);
 
     /// <summary>The cluster's CAs, service-account keys and encryption keys. Set by the certificates phase.</summary>
-    public ClusterKeySet Signers
+    public SignerSet Signers
     {
         get => _signers ?? throw NotYet("certificates");
         set => _signers = value;
@@ -107,7 +107,7 @@ public sealed class InstallContext(
     public bool HasTemporaryEtcd => !IsHandedOver && File.Exists(Paths.Manifest(TemporaryEtcd.PodName));
 
     /// <param name="pods">Name prefixes of the pods whose logs are quoted when the wait fails.</param>
-    public KubeletConditionWaiter Wait(params string[] pods) => new(new NodeCommandDependencies(Time, Host, Paths), Cri, Polling, pods);
+    public KubeletConditionWaiter Wait(params string[] pods) => new(new NodeServices(Time, Host, Paths), Cri, Polling, pods);
 
     public void Dispose() => (_api as IDisposable)?.Dispose();
 

@@ -7,7 +7,7 @@ namespace Cpctl.Bootstrap.Install;
 /// <summary>Builds the input of the preflight checks from a bootstrap request.</summary>
 public static class InstallPreflightInputBuilder
 {
-    public static PreflightInput Subject(BootstrapRequestResolver.ResolvedBootstrapRequest request, NodePaths paths)
+    public static PreflightInput Subject(BootstrapRequestResolver.BootstrapInput request, NodePaths paths)
     {
         var spec = request.Record.ControlPlane.Spec;
         var facts = new ClusterRenderInputs(Guid.Empty, spec.ControlPlaneEndpoint ?? "", spec.Images.Cpctl ?? "");
@@ -23,7 +23,7 @@ public static class InstallPreflightInputBuilder
             PodSubnet = spec.Networking.PodSubnet,
             HasVxlan = spec.PodNetwork is not null,
             KubernetesVersion = spec.Version.Length == 0 ? null : spec.Version,
-            Images = [.. ComponentImages.All(spec, facts).Where(image => image.Length > 0)],
+            Images = [.. Images.All(spec, facts).Where(image => image.Length > 0)],
             KubeletFailsOnSwap = spec.Kubelet?.Configuration?["failSwapOn"]?.GetValue<bool>() ?? true,
             Ignored = request.Ignored,
         };

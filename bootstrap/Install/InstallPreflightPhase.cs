@@ -24,12 +24,12 @@ public static class InstallPreflightPhase
     /// <paramref name="check"/> are rethrown.</exception>
     public static async Task<PhaseJournal> PassAsync(
         SavedBootstrapSettings record,
-        NodeCommandDependencies services,
+        NodeServices services,
         IPhaseProgress progress,
         Func<Task> check
     )
     {
-        progress.Begin(BootstrapPhaseNames.Preflight);
+        progress.Begin(PhaseNames.Preflight);
         try
         {
             RefuseEarlierBuild(services.Paths);
@@ -37,15 +37,15 @@ public static class InstallPreflightPhase
         }
         catch
         {
-            progress.Fail(BootstrapPhaseNames.Preflight);
+            progress.Fail(PhaseNames.Preflight);
             throw;
         }
 
         // Save the installation's settings before any other change, so that the same command can resume after any interruption.
         record.Save(services.Paths);
         var journal = new PhaseJournal(services.Paths.BootstrapJournal, services.Time);
-        journal.Append(BootstrapPhaseNames.Preflight, null, PhaseJournalState.Done);
-        progress.End(BootstrapPhaseNames.Preflight);
+        journal.Append(PhaseNames.Preflight, null, PhaseJournalState.Done);
+        progress.End(PhaseNames.Preflight);
         return journal;
     }
 

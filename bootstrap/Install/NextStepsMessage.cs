@@ -20,7 +20,7 @@ public static class NextStepsMessage
         var missing = Missing(record.ControlPlane.Spec, record.Manifests, installation.Paths, isRestored: record.Restored is not null);
         if (ManifestFileLoader.Reminder(record.ControlPlane.Spec, record.Manifests) is { } reminder)
             missing = missing.Prepend(reminder);
-        return EscapedTerminalLine.Of(
+        return TerminalLine.Of(
             $"""
 
             The control plane is up and manages itself.
@@ -32,7 +32,7 @@ public static class NextStepsMessage
               {JoinCommandLineBuilder.Text(
                 installation.Endpoint,
                 token,
-                CaPublicKeyPin.Of(installation.Signers.Cluster.Active.Certificate),
+                AuthorityPin.Of(installation.Signers.Cluster.Active.Certificate),
                 isWorker: false
             )}
 

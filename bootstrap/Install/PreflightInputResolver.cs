@@ -10,7 +10,7 @@ using Cpctl.NodeLocal.Host;
 namespace Cpctl.Bootstrap.Install;
 
 /// <summary>Builds the checks' input for <c>cpctl preflight</c>, in the same way as bootstrap or join would.</summary>
-public sealed class PreflightInputResolver(IHost host, ICriClient cri, NodePaths paths, TimeProvider time)
+public sealed class PreflightInputResolver(IHost host, ICri cri, NodePaths paths, TimeProvider time)
 {
     /// <exception cref="CpctlException">Exit code 2: bad input. Exit code 3: an installation began with other settings.</exception>
     public async Task<PreflightInput> ResolveAsync(PreflightArguments arguments, CancellationToken cancellationToken)
@@ -40,11 +40,7 @@ public sealed class PreflightInputResolver(IHost host, ICriClient cri, NodePaths
                 "Use the address in the join command that `cpctl token create` prints."
             );
         }
-        return JoinPreflightInputBuilder.Subject(
-            NodeNameAndAddress.From(arguments.NodeName, arguments.NodeIp, host),
-            arguments.IsWorker,
-            paths
-        ) with
+        return JoinPreflightInput.Subject(NodeNaming.From(arguments.NodeName, arguments.NodeIp, host), arguments.IsWorker, paths) with
         {
             Endpoint = arguments.Endpoint,
             PodSubnet = arguments.PodSubnet,

@@ -77,8 +77,7 @@ public sealed record StarterConfigGenerator(string? Version, IReadOnlyList<strin
     private string HostsDocument =>
         Hosts is null
             ? ""
-            : $"---\napiVersion: {CpctlApiGroup.Current}\nkind: Hosts\n"
-                + $"{YamlJsonConverter.Write(new JsonObject { ["spec"] = Hosts.DeepClone() })}";
+            : $"---\napiVersion: {CpctlApiGroup.Current}\nkind: Hosts\n{Yaml.Write(new JsonObject { ["spec"] = Hosts.DeepClone() })}";
 
     /// <summary>Renders the configuration file as YAML that passes <c>cpctl config validate</c>.</summary>
     /// <exception cref="CpctlException">Exit code 2: the settings are invalid. The error lists every problem.</exception>
@@ -94,7 +93,7 @@ public sealed record StarterConfigGenerator(string? Version, IReadOnlyList<strin
 
         // Add an empty line between sections, unless a section already ends in one: a second would change a YAML block scalar's value.
         var text = Head + sections.Aggregate((all, next) => all + (all.EndsWith("\n\n", StringComparison.Ordinal) ? "" : "\n") + next);
-        var problems = ClusterConfigFileLoader.NewClusterProblems(text);
+        var problems = ConfigFile.NewClusterProblems(text);
         return problems.Count == 0
             ? text + HostsDocument
             : throw new CpctlException(
@@ -153,7 +152,7 @@ public sealed record StarterConfigGenerator(string? Version, IReadOnlyList<strin
 
     private static string Section(string name, JsonNode? value) =>
         (Comments.TryGetValue(name, out var comment) ? Indent(comment) : "")
-        + Indent(YamlJsonConverter.Write(new JsonObject { [name] = value?.DeepClone() }));
+        + Indent(Yaml.Write(new JsonObject { [name] = value?.DeepClone() }));
 
     private static string Indent(string text) =>
         string.Concat((text.EndsWith('\n') ? text[..^1] : text).Split('\n').Select(line => line.Length == 0 ? "\n" : $"  {line}\n"));

@@ -18,10 +18,10 @@ internal static class TemporaryEtcd
 {
     public const string PodName = "bootstrap-etcd";
 
-    public static string ClientUrl(NodeNameAndAddress node) => EtcdUrls.BootstrapClient(node.Ip);
+    public static string ClientUrl(NodeNaming node) => EtcdUrls.BootstrapClient(node.Ip);
 
     /// <summary>The static pod manifest. Each call generates a new cluster token, so that two installations never share etcd ids.</summary>
-    public static string Manifest(NodeNameAndAddress node, ControlPlaneSpec spec, string image, NodePaths paths)
+    public static string Manifest(NodeNaming node, ControlPlaneSpec spec, string image, NodePaths paths)
     {
         var data = paths.OnNode(paths.BootstrapEtcdDataDirectory);
         return new TemporaryEtcdPod
@@ -37,7 +37,7 @@ internal static class TemporaryEtcd
         }.Manifest();
     }
 
-    private static IEnumerable<string> Command(NodeNameAndAddress node, ControlPlaneSpec spec, string data, string pki)
+    private static IEnumerable<string> Command(NodeNaming node, ControlPlaneSpec spec, string data, string pki)
     {
         var (client, peer) = (ClientUrl(node), EtcdUrls.BootstrapPeer(node.Ip));
         return

@@ -11,8 +11,8 @@ internal static class TemporaryEtcdHandOverTracker
 {
     /// <summary>True when the temporary etcd was started and has since been removed.</summary>
     public static bool IsComplete(NodePaths paths, PhaseJournal journal) =>
-        journal.IsDone(BootstrapPhaseNames.Kubelet, FirstNodeFiles.Step) && !File.Exists(paths.BootstrapEtcdEndpointFile);
+        journal.IsDone(PhaseNames.Kubelet, FirstNodeFiles.Step) && !File.Exists(paths.BootstrapEtcdEndpointFile);
 
-    public static void Begin(NodePaths paths, NodeNameAndAddress node) =>
+    public static void Begin(NodePaths paths, NodeNaming node) =>
         AtomicFile.Write(paths.BootstrapEtcdEndpointFile, TemporaryEtcd.ClientUrl(node) + "\n", FileModes.Public);
 }

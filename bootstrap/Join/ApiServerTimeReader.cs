@@ -15,7 +15,7 @@ internal static class ApiServerTimeReader
     public static async Task<DateTimeOffset?> ReadAsync(Uri server, X509Certificate2 authority, CancellationToken cancellationToken)
     {
         using var handler = new SocketsHttpHandler { UseProxy = false, SslOptions = new TrustAnchors([authority]).ClientOptions() };
-        using var http = NetworkConnector.Current.Client(handler, Limit);
+        using var http = Network.Current.Client(handler, Limit);
         try
         {
             using var answer = await http.GetAsync(

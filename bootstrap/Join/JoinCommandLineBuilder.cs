@@ -5,7 +5,7 @@ namespace Cpctl.Bootstrap.Join;
 /// <summary>Builds the <c>cpctl join</c> command that a user runs on a new machine.</summary>
 internal static class JoinCommandLineBuilder
 {
-    public static string Text(string endpoint, string token, CaPublicKeyPin pin, bool isWorker) =>
+    public static string Text(string endpoint, string token, AuthorityPin pin, bool isWorker) =>
         $"cpctl join {ForShell(endpoint)} --token {token} --ca-cert-hash {pin}{(isWorker ? " --worker" : "")}";
 
     /// <summary>

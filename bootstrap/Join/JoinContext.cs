@@ -14,20 +14,20 @@ namespace Cpctl.Bootstrap.Join;
 /// <summary>
 /// The state shared by the phases of one join. Every run begins with the first phase, so later ones can use earlier results.
 /// </summary>
-public sealed class JoinContext(ValidatedJoinArguments input, NodePaths paths, IHost host, ICriClient cri, TimeProvider time) : IDisposable
+public sealed class JoinContext(JoinInput input, NodePaths paths, IHost host, ICri cri, TimeProvider time) : IDisposable
 {
     private X509Certificate2? _authority;
     private KubernetesClient? _api;
     private ControlPlane? _controlPlane;
     private NodeIdentity? _identity;
 
-    public ValidatedJoinArguments Input { get; } = input;
+    public JoinInput Input { get; } = input;
 
     public NodePaths Paths { get; } = paths;
 
     public IHost Host { get; } = host;
 
-    public ICriClient Cri { get; } = cri;
+    public ICri Cri { get; } = cri;
 
     public TimeProvider Time { get; } = time;
 
@@ -68,7 +68,7 @@ public sealed class JoinContext(ValidatedJoinArguments input, NodePaths paths, I
     }
 
     /// <summary>The cluster's CAs, service-account keys and encryption keys; null on a worker. Set by ClusterKeysPhase.</summary>
-    public ClusterKeySet? Signers { get; set; }
+    public SignerSet? Signers { get; set; }
 
     /// <summary>This node's identity in the cluster. Set by the join phase that fetches the cluster's settings and keys.</summary>
     public NodeIdentity Identity
@@ -78,7 +78,7 @@ public sealed class JoinContext(ValidatedJoinArguments input, NodePaths paths, I
     }
 
     /// <param name="pods">Name prefixes of the pods whose logs are quoted when the wait fails.</param>
-    public KubeletConditionWaiter Wait(params string[] pods) => new(new NodeCommandDependencies(Time, Host, Paths), Cri, Polling, pods);
+    public KubeletConditionWaiter Wait(params string[] pods) => new(new NodeServices(Time, Host, Paths), Cri, Polling, pods);
 
     public void Dispose()
     {

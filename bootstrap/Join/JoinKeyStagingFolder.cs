@@ -21,7 +21,7 @@ public sealed class JoinKeyStagingFolder(NodePaths node)
     /// <summary>Whether an unfinished join has left keys in the staging folder.</summary>
     public bool Exists => File.Exists(RecordFile);
 
-    public void Begin(ValidatedJoinArguments input)
+    public void Begin(JoinInput input)
     {
         DirectoryCreator.Ensure(Root, FileModes.SecretDirectory);
         AtomicFile.Write(RecordFile, ToJson(input).ToJsonString(), FileModes.Secret);
@@ -30,7 +30,7 @@ public sealed class JoinKeyStagingFolder(NodePaths node)
     /// <summary>
     /// Whether the unfinished join was started for the same cluster, node name, address and role. The join token may differ.
     /// </summary>
-    public bool IsFor(ValidatedJoinArguments input)
+    public bool IsFor(JoinInput input)
     {
         try
         {
@@ -65,7 +65,7 @@ public sealed class JoinKeyStagingFolder(NodePaths node)
         }
     }
 
-    private static JsonObject ToJson(ValidatedJoinArguments input) =>
+    private static JsonObject ToJson(JoinInput input) =>
         new()
         {
             ["pin"] = input.Pin.Value,

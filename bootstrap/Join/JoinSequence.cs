@@ -20,7 +20,7 @@ public sealed class JoinSequence(JoinContext joining)
             // Skip preflight when cpctl adopts a running kubeadm node: preflight expects a bare machine, and `cpctl adopt` has checked it.
             if (!joining.Input.IsAdoption)
                 await PhaseRunner.ShowAsync(JoinPhaseNames.Preflight, progress, () => CheckAsync(progress, cancellationToken));
-            IPhase[] phases = [new VerifyServerCaPhase(joining), new RequestClientCertificatePhase(joining)];
+            IPhase[] phases = [new VerifyServerCaPhase(joining), new IdentityPhase(joining)];
             foreach (var phase in phases)
                 await PhaseRunner.ShowAsync(phase.Name, progress, () => phase.RunAsync(progress, cancellationToken));
         }
@@ -56,12 +56,12 @@ public sealed class JoinSequence(JoinContext joining)
         await PhaseRunner.ShowAsync(JoinPhaseNames.Trust, progress, () =>
             new VerifyServerCaPhase(joining).RunAsync(progress, cancellationToken)
         );
-        await new RequestClientCertificatePhase(joining).CheckAsync(cancellationToken);
+        await new IdentityPhase(joining).CheckAsync(cancellationToken);
     }
 
     private async Task CheckAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
-        var subject = JoinPreflightInputBuilder.Subject(joining.Input.Node, joining.IsWorker, joining.Paths) with
+        var subject = JoinPreflightInput.Subject(joining.Input.Node, joining.IsWorker, joining.Paths) with
         {
             Ignored = joining.Input.Ignored,
         };

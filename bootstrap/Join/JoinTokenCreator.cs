@@ -43,40 +43,30 @@ public sealed class JoinTokenCreator(IKubernetesClient api, TimeProvider time)
     /// <summary>Creates a worker join token, and the user data (cloud-init or Ignition) that joins a machine at first boot.</summary>
     /// <param name="dryRun">Stores no token, so the user data admits nobody.</param>
     /// <exception cref="CpctlException">Exit code 2: there is no such pool. Exit code 1: cpctl did not create this cluster.</exception>
-    public async Task<JoinUserDataBuilder> CreateUserDataAsync(
-        string pool,
-        TimeSpan lifetime,
-        bool dryRun,
-        CancellationToken cancellationToken
-    )
+    public async Task<UserData> CreateUserDataAsync(string pool, TimeSpan lifetime, bool dryRun, CancellationToken cancellationToken)
     {
         await new NodePoolAssigner(api).RequirePoolAsync(pool, cancellationToken);
         return await ApiErrorTranslator.ExplainAsync(async () =>
         {
             var (endpoint, pin) = await TargetAsync(pool, cancellationToken);
-            JoinUserDataBuilder.RequirePlain(endpoint);
+            UserData.RequirePlain(endpoint);
             var tokens = new BootstrapTokenStore(api, time) { Pool = pool, Count = Count };
             var token = dryRun
                 ? BootstrapToken.Generate()
                 : await tokens.CreateAsync(NodeRole.Worker, lifetime, $"user data for NodePool {pool}", cancellationToken);
-            return new JoinUserDataBuilder(endpoint, pin, token);
+            return new UserData(endpoint, pin, token);
         });
     }
 
     /// <summary>The endpoint that joining nodes connect to, and the CA pin that they verify it with.</summary>
-    private async Task<(string Endpoint, CaPublicKeyPin Pin)> TargetAsync(string? pool, CancellationToken cancellationToken)
+    private async Task<(string Endpoint, AuthorityPin Pin)> TargetAsync(string? pool, CancellationToken cancellationToken)
     {
         var controlPlane = await api.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
         if (pool is not null && pool == controlPlane?.Spec.ControlPlane?.SparePool)
             Warn?.Invoke($"NodePool {pool} holds the spares: whoever can read this token can join, be promoted and get the cluster's keys");
-        var info = await api.TryGetAsync(
-            ResourceTypes.ConfigMaps,
-            ClusterInfoConfigMap.Namespace,
-            ClusterInfoConfigMap.Name,
-            cancellationToken
-        );
-        if (controlPlane?.Endpoint is { } endpoint && ClusterInfoConfigMap.AuthoritiesOf(info) is { } authorities)
-            return (endpoint, CaPublicKeyPin.Of(CaBundleParser.Read(authorities)[0]));
+        var info = await api.TryGetAsync(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name, cancellationToken);
+        if (controlPlane?.Endpoint is { } endpoint && ClusterInfo.AuthoritiesOf(info) is { } authorities)
+            return (endpoint, AuthorityPin.Of(AuthorityBundle.Read(authorities)[0]));
         throw new CpctlException(
             ExitCode.Failed,
             "this cluster can't be joined with cpctl",

@@ -108,7 +108,7 @@ public sealed record ComponentPod
             let parts = word.Item.TrimStart('-').Split('=', 2)
             let next = words.ElementAtOrDefault(word.Index + 1)
             select (
-                Name: FlagNameNormalizer.Normalised(parts[0]),
+                Name: FlagName.Normalised(parts[0]),
                 Value: parts.Length > 1 ? parts[1]
                 : next?.StartsWith('-') == false ? next
                 : "true"

@@ -43,7 +43,7 @@ public sealed record KubeadmNode(NodePaths Paths, string Name, IReadOnlyList<Sta
         }
     }
 
-    public RunningKubeletSettings? Kubelet { get; init; }
+    public RunningKubelet? Kubelet { get; init; }
 
     public ILookup<string, string> KubeletFlags => Kubelet?.Flags ?? ComponentPod.FlagsOf([]);
 
@@ -114,7 +114,7 @@ public sealed record KubeadmNode(NodePaths Paths, string Name, IReadOnlyList<Sta
     /// <summary>Reads kubeadm's files on a control-plane node or a worker.</summary>
     public static KubeadmNode Read(NodePaths paths, IHost host)
     {
-        var kubelet = RunningKubeletSettings.TryRead(paths, host);
+        var kubelet = RunningKubelet.TryRead(paths, host);
         return new KubeadmNode(
             paths,
             kubelet?.Flags["hostname-override"].LastOrDefault()?.ToLowerInvariant() ?? host.HostName.ToLowerInvariant(),

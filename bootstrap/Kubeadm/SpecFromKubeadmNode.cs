@@ -50,7 +50,7 @@ public sealed record SpecFromKubeadmNode(JsonObject Fields, IReadOnlyList<string
                 .. Cluster(manager),
                 .. components.SelectMany(component => new KubeadmFlagTranslator(node, component.Pod, component.Field, inPlace).Read()),
                 .. Encryption(node),
-                .. KubeletSettingsTranslator.Of(node, inPlace),
+                .. KubeletSettings.Of(node, inPlace),
             ]
         );
         return spec with { DroppedNames = dropped };
@@ -62,7 +62,7 @@ public sealed record SpecFromKubeadmNode(JsonObject Fields, IReadOnlyList<string
     /// </summary>
     internal static SpecFromKubeadmNode Accepted(JsonObject basis, IReadOnlyList<TranslatedKubeadmSetting> settings)
     {
-        var (spec, known) = (basis, ClusterConfigFileLoader.ForeignClusterProblems(basis));
+        var (spec, known) = (basis, ConfigFile.ForeignClusterProblems(basis));
         List<TranslatedKubeadmSetting> open = [.. settings.Where(setting => setting.Fields is not null)];
 
         // Retry rejected settings until no more are accepted: some are valid only together, like etcd's heartbeat and election timeout.
@@ -78,7 +78,7 @@ public sealed record SpecFromKubeadmNode(JsonObject Fields, IReadOnlyList<string
         );
 
         ConfigProblem? Objection(TranslatedKubeadmSetting setting) =>
-            ClusterConfigFileLoader.ForeignClusterProblems(SpecPatch.Merge(spec, setting.Fields!)).Except(known).FirstOrDefault();
+            ConfigFile.ForeignClusterProblems(SpecPatch.Merge(spec, setting.Fields!)).Except(known).FirstOrDefault();
 
         bool TryAdd(TranslatedKubeadmSetting setting)
         {
@@ -95,7 +95,7 @@ public sealed record SpecFromKubeadmNode(JsonObject Fields, IReadOnlyList<string
         ?? throw new InvalidDataException($"{node.Paths.ManifestsDirectory} has no manifest of {component}");
 
     /// <summary>The base spec: the settings that must be kept for the cluster's existing data to be usable.</summary>
-    private static JsonObject Basis(ComponentPod server, ComponentPod manager, RunningKubeletSettings? kubelet)
+    private static JsonObject Basis(ComponentPod server, ComponentPod manager, RunningKubelet? kubelet)
     {
         var networking = new JsonObject
         {
@@ -118,10 +118,10 @@ public sealed record SpecFromKubeadmNode(JsonObject Fields, IReadOnlyList<string
     }
 
     private static string Repository(ComponentPod pod) =>
-        ImageTagParser.Repository(pod.Image) is var name && name.LastIndexOf('/') is >= 0 and var end ? name[..end] : "";
+        ImageTag.Repository(pod.Image) is var name && name.LastIndexOf('/') is >= 0 and var end ? name[..end] : "";
 
     /// <summary>Finds the domain that the kubelet gives to pods, or else the one in kubeadm's usual token issuer.</summary>
-    private static string? DnsDomain(ComponentPod server, RunningKubeletSettings? kubelet)
+    private static string? DnsDomain(ComponentPod server, RunningKubelet? kubelet)
     {
         const string Issuer = $"https://{ServiceName}";
         return kubelet?.Configuration?["clusterDomain"]?.ToString().TrimEnd('.') is { Length: > 0 } domain
@@ -133,7 +133,7 @@ public sealed record SpecFromKubeadmNode(JsonObject Fields, IReadOnlyList<string
     }
 
     private static string Version(ComponentPod pod) =>
-        ImageTagParser.Version(pod.Image) is { } version
+        ImageTag.Version(pod.Image) is { } version
             ? $"{version.Major}.{version.Minor}.{version.Patch}"
             : throw new InvalidDataException($"the image {pod.Image} of {pod.Component} names no version");
 
@@ -143,7 +143,7 @@ public sealed record SpecFromKubeadmNode(JsonObject Fields, IReadOnlyList<string
     /// </summary>
     private static TranslatedKubeadmSetting Image(JsonObject basis, string field, ComponentPod pod)
     {
-        var tag = field == "etcd" ? ImageTagParser.Of(pod.Image) : (string?)basis["version"];
+        var tag = field == "etcd" ? ImageTag.Of(pod.Image) : (string?)basis["version"];
         var isUsual =
             pod.Image == $"{basis["imageRepository"]}/{pod.Component}:{tag}" && (field != "etcd" || tag?.StartsWith('v') == false);
         var fields = isUsual ? [] : new JsonObject { ["images"] = new JsonObject { [field] = pod.Image } };

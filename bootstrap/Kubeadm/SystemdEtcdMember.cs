@@ -79,13 +79,13 @@ public sealed record SystemdEtcdMember(string Unit, string Version, string User)
         var processes = host.FindProcesses("etcd");
         foreach (var unit in processes.Select(one => one.Unit).OfType<string>().Append("etcd.service").Distinct(StringComparer.Ordinal))
         {
-            var service = SystemdServiceDefinition.TryRead(paths, unit, host.HostName);
+            var service = SystemdService.TryRead(paths, unit, host.HostName);
             var process = processes.FirstOrDefault(one => one.Unit == unit);
             if ((process?.Arguments ?? service?.Command) is not [var program, ..] command)
                 continue;
 
             var variables = process is null ? null : HostFileReader.TryRead(paths.At($"proc/{process.Id}/environ"))?.Split('\0');
-            var environment = variables is null ? service?.Environment : SystemdServiceDefinition.Assignments(variables);
+            var environment = variables is null ? service?.Environment : SystemdService.Assignments(variables);
             var pod = new ComponentPod
             {
                 Component = ComponentNames.Etcd,
@@ -111,10 +111,10 @@ public sealed record SystemdEtcdMember(string Unit, string Version, string User)
         NodePaths paths,
         IReadOnlyList<string> command,
         IReadOnlyDictionary<string, string>? variables,
-        SystemdServiceDefinition? service
+        SystemdService? service
     )
     {
-        var flags = (variables ?? SystemdServiceDefinition.Assignments([]))
+        var flags = (variables ?? SystemdService.Assignments([]))
             .Where(one => one.Key.StartsWith(Prefix, StringComparison.Ordinal) && one.Value.Length > 0)
             .ToDictionary(one => one.Key[Prefix.Length..].ToLowerInvariant().Replace('_', '-'), one => one.Value, StringComparer.Ordinal);
         foreach (var flag in ComponentPod.FlagsOf(command))
@@ -134,7 +134,7 @@ public sealed record SystemdEtcdMember(string Unit, string Version, string User)
         var flags = new Dictionary<string, string>(StringComparer.Ordinal);
         try
         {
-            Add("", YamlJsonConverter.Read(text) as JsonObject);
+            Add("", Yaml.Read(text) as JsonObject);
         }
         catch (YamlFormatException)
         {

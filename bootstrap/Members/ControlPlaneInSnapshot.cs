@@ -82,14 +82,10 @@ public sealed record ControlPlaneInSnapshot(ControlPlane ControlPlane, IReadOnly
     /// The backup that cpctl takes just before rolling out a commit is in this state.
     /// </summary>
     private static ControlPlane BeforeCommit(ControlPlane stored) =>
-        stored.Status is { Upgrade: { Trial: { Phase: UpgradeTrialPhases.Committing } trial } upgrade } status
-        && status.Version == trial.From
+        stored.Status is { Upgrade: { Trial: { Phase: TrialPhases.Committing } trial } upgrade } status && status.Version == trial.From
             ? stored with
             {
-                Status = status with
-                {
-                    Upgrade = upgrade with { Trial = trial with { Phase = UpgradeTrialPhases.Running, Message = null } },
-                },
+                Status = status with { Upgrade = upgrade with { Trial = trial with { Phase = TrialPhases.Running, Message = null } } },
             }
             : stored;
 
@@ -100,7 +96,7 @@ public sealed record ControlPlaneInSnapshot(ControlPlane ControlPlane, IReadOnly
     private static ControlPlane? BeforeHeldEdit(ControlPlane stored)
     {
         var spec = stored.Spec;
-        if (stored.Status is not { Version: { } ran } status || UpgradeRehearsalGate.HeldVersion(stored) != spec.Version)
+        if (stored.Status is not { Version: { } ran } status || RehearsalHold.HeldVersion(stored) != spec.Version)
             return null;
         var before = UpgradeTrialVersions.Before(spec, ran, (spec with { Version = ran }).EtcdVersion);
         return stored with { Spec = before with { Etcd = spec.Etcd }, Status = status with { Upgrade = null } };

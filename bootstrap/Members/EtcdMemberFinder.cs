@@ -13,11 +13,11 @@ namespace Cpctl.Bootstrap.Members;
 internal sealed class EtcdMemberFinder(NodePaths paths, NodeIdentity node, EtcdClientPool pool, TimeProvider time)
 {
     private readonly ClusterEpochProbe _epochProbe = new(pool, time);
-    private readonly EtcdClusterObserver _observer = new(pool);
+    private readonly ClusterObserver _observer = new(pool);
 
     /// <exception cref="IOException">The client certificate can't be read.</exception>
     /// <exception cref="InvalidDataException">The client certificate or membership.json is malformed.</exception>
-    public async Task<EtcdClusterView> ObserveAsync(CancellationToken cancellationToken)
+    public async Task<ClusterView> ObserveAsync(CancellationToken cancellationToken)
     {
         var near = KnownEtcdAddresses.Of(paths, node);
         var view = await ObserveAsync(near, cancellationToken);
@@ -42,10 +42,10 @@ internal sealed class EtcdMemberFinder(NodePaths paths, NodeIdentity node, EtcdC
         return [.. stored?.ClientUrls ?? [], .. await published ?? []];
     }
 
-    private async Task<EtcdClusterView> ObserveAsync(IReadOnlyList<string> endpoints, CancellationToken cancellationToken)
+    private async Task<ClusterView> ObserveAsync(IReadOnlyList<string> endpoints, CancellationToken cancellationToken)
     {
         var identity = MemberIdentity.TryLoad(paths.MembershipFile);
-        ulong? own = EtcdIdFormatter.TryParse(identity?.ClusterId, out var id) ? id : null;
+        ulong? own = MemberId.TryParse(identity?.ClusterId, out var id) ? id : null;
         var choice = await _epochProbe.ProbeAsync(endpoints, own, identity?.Epoch ?? 1, cancellationToken);
         return choice.Of(await _observer.ObserveAsync(choice.Endpoints, cancellationToken));
     }

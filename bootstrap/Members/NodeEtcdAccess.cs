@@ -11,15 +11,14 @@ namespace Cpctl.Bootstrap.Members;
 /// </summary>
 public sealed class NodeEtcdAccess : IDisposable
 {
-    private readonly Func<CancellationToken, Task<EtcdClusterView>> _observe;
+    private readonly Func<CancellationToken, Task<ClusterView>> _observe;
 
-    private NodeEtcdAccess(EtcdClientPool pool, Func<CancellationToken, Task<EtcdClusterView>> observe) =>
-        (Pool, _observe) = (pool, observe);
+    private NodeEtcdAccess(EtcdClientPool pool, Func<CancellationToken, Task<ClusterView>> observe) => (Pool, _observe) = (pool, observe);
 
     public EtcdClientPool Pool { get; }
 
     /// <exception cref="CpctlException">Exit code 2: this machine is not a control-plane node, or the user is not root.</exception>
-    public static NodeEtcdAccess Open(NodeCommandDependencies services)
+    public static NodeEtcdAccess Open(NodeServices services)
     {
         var files = EtcdCredentialFiles.Agent(services.Paths);
         if (
@@ -52,11 +51,11 @@ public sealed class NodeEtcdAccess : IDisposable
         }
 
         var pool = new EtcdClientPool(files);
-        return new NodeEtcdAccess(pool, token => new EtcdClusterObserver(pool).ObserveAsync(endpoints, token));
+        return new NodeEtcdAccess(pool, token => new ClusterObserver(pool).ObserveAsync(endpoints, token));
     }
 
     /// <exception cref="CpctlException">Exit code 4: no member answers at all.</exception>
-    public async Task<EtcdClusterView> ObserveAsync(CancellationToken cancellationToken)
+    public async Task<ClusterView> ObserveAsync(CancellationToken cancellationToken)
     {
         var view = await _observe(cancellationToken);
         return view.Members.Count > 0
@@ -71,7 +70,7 @@ public sealed class NodeEtcdAccess : IDisposable
     }
 
     /// <exception cref="CpctlException">Exit code 3: etcd has no quorum.</exception>
-    public async Task<EtcdClusterView> ObserveQuorumAsync(CancellationToken cancellationToken)
+    public async Task<ClusterView> ObserveQuorumAsync(CancellationToken cancellationToken)
     {
         var view = await ObserveAsync(cancellationToken);
         return view.IsLinearizable && view.Leader is not null

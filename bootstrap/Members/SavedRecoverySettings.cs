@@ -23,7 +23,7 @@ public sealed record SavedRecoverySettings(
 
     /// <exception cref="CpctlException">The file with the saved settings is damaged.</exception>
     public static SavedRecoverySettings? TryLoad(NodePaths paths) =>
-        ResumeSettingsFile.TryRead(new QuorumRecoveryFiles(paths).Record, json => new SavedRecoverySettings(
+        ResumeSettingsFile.TryRead(new RecoveryFiles(paths).Record, json => new SavedRecoverySettings(
             json["token"]!.GetValue<string>(),
             json["knownEpoch"]!.GetValue<long>(),
             Texts(json["absentAreOff"]),
@@ -46,7 +46,7 @@ public sealed record SavedRecoverySettings(
             ["begunAt"] = BegunAt,
             ["pausesBackups"] = PausesBackups,
         };
-        AtomicFile.Write(new QuorumRecoveryFiles(paths).Record, json.ToJsonString(), FileModes.Secret);
+        AtomicFile.Write(new RecoveryFiles(paths).Record, json.ToJsonString(), FileModes.Secret);
     }
 
     private static JsonNode Json(OtherEtcdVoter other) =>

@@ -14,7 +14,7 @@ namespace Cpctl.Bootstrap.NodeImages;
 /// Saves containerd's images to a tar with an OCI layout, and loads them from one. The CRI offers neither, so this runs ctr, which ships
 /// with containerd and matches it, whereas containerd's own API differs between releases.
 /// </summary>
-public sealed class ImageArchive(IHost host, ICriClient cri, NodePaths paths)
+public sealed class ImageArchive(IHost host, ICri cri, NodePaths paths)
 {
     /// <summary>The containerd namespace that holds the kubelet's images.</summary>
     private const string Namespace = "k8s.io";
@@ -53,7 +53,7 @@ public sealed class ImageArchive(IHost host, ICriClient cri, NodePaths paths)
         var partial = $"{file}.partial";
         try
         {
-            var names = images.Select(image => ImageNameNormalizer.Canonical(image.Name)).Distinct(StringComparer.Ordinal);
+            var names = images.Select(image => ImageName.Canonical(image.Name)).Distinct(StringComparer.Ordinal);
             await CtrAsync(["images", "export", partial, .. names], $"{file} can't be written", cancellationToken);
             if (With.Count > 0)
                 AirGapHostPackages.Append(partial, With);
@@ -78,7 +78,7 @@ public sealed class ImageArchive(IHost host, ICriClient cri, NodePaths paths)
         {
             if (named.Distinct().ToList() is not [(var name, { } digest)])
                 continue;
-            var pinned = $"{ImageNameNormalizer.Repository(name)}@{digest}";
+            var pinned = $"{ImageName.Repository(name)}@{digest}";
             if (pinned != name)
                 await CtrAsync(["images", "tag", "--force", "--", name, pinned], $"{name} of {file} can't be loaded", cancellationToken);
         }

@@ -88,7 +88,7 @@ public static class KubeletImageBuilder
                     )
                     : $"{new ControlPlaneSpec().ImageRepository}/kubelet:{version}"
             );
-        if (ImageTagParser.Version(name) is { } tagged && (version is null || ReleaseVersion.TryParse(version) == tagged))
+        if (ImageTag.Version(name) is { } tagged && (version is null || ReleaseVersion.TryParse(version) == tagged))
             return name;
         throw new CpctlException(
             ExitCode.BadInput,

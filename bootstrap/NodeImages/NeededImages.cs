@@ -10,7 +10,7 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.Bootstrap.NodeImages;
 
 /// <summary>Lists the images that a control-plane node needs, and checks which of them this machine has.</summary>
-public sealed class NeededImages(IHost host, ICriClient cri, NodePaths paths)
+public sealed class NeededImages(IHost host, ICri cri, NodePaths paths)
 {
     /// <param name="configuration">The cluster's configuration. A missing cpctl image is determined as in bootstrap.</param>
     /// <param name="further">Additional images that the configuration does not name, such as a network plugin's.</param>
@@ -22,7 +22,7 @@ public sealed class NeededImages(IHost host, ICriClient cri, NodePaths paths)
     )
     {
         var spec = (
-            await new NewClusterDefaults(cri).CompleteAsync(configuration, NodeNameAndAddress.From(null, null, host), cancellationToken)
+            await new NewClusterDefaults(cri).CompleteAsync(configuration, NodeNaming.From(null, null, host), cancellationToken)
         ).Spec;
         var cpctl = spec.Images.Cpctl
             ?? throw new CpctlException(
@@ -31,7 +31,7 @@ public sealed class NeededImages(IHost host, ICriClient cri, NodePaths paths)
                 "spec.images.cpctl is not set, the container runtime does not answer, and only a release of cpctl knows a registry",
                 "Set spec.images.cpctl in the configuration, or run this as root on a machine whose containerd has the image."
             );
-        IReadOnlyList<string> own = ComponentImages.All(spec, new ClusterRenderInputs(Guid.Empty, spec.ControlPlaneEndpoint ?? "", cpctl));
+        IReadOnlyList<string> own = Images.All(spec, new ClusterRenderInputs(Guid.Empty, spec.ControlPlaneEndpoint ?? "", cpctl));
         if (spec.Images.Pause is { } pause)
             own = [.. own, pause];
         try
@@ -47,20 +47,14 @@ public sealed class NeededImages(IHost host, ICriClient cri, NodePaths paths)
         catch (CriException)
         {
             var names = own.Concat(further).Distinct(StringComparer.Ordinal);
-            return [.. names.Select(name => new NeededImage(name, ImageNameNormalizer.Digest(name), IsPresent: null))];
+            return [.. names.Select(name => new NeededImage(name, ImageName.Digest(name), IsPresent: null))];
         }
     }
 
     private static NeededImage Of(string name, CriImage? present)
     {
-        var known = present?.Digests.FirstOrDefault(digest =>
-            ImageNameNormalizer.Repository(digest) == ImageNameNormalizer.Repository(name)
-        );
-        return new NeededImage(
-            name,
-            ImageNameNormalizer.Digest(name) ?? (known is null ? null : ImageNameNormalizer.Digest(known)),
-            present is not null
-        );
+        var known = present?.Digests.FirstOrDefault(digest => ImageName.Repository(digest) == ImageName.Repository(name));
+        return new NeededImage(name, ImageName.Digest(name) ?? (known is null ? null : ImageName.Digest(known)), present is not null);
     }
 }
 

@@ -20,7 +20,7 @@ namespace Cpctl.Bootstrap.Nodes;
 /// <c>cpctl certs break-glass</c>: issues a kubeconfig of group system:masters, signed by the CA on this node's disk. Needs no API server.
 /// </summary>
 /// <param name="output">Receives the kubeconfig when no file is named.</param>
-public sealed class BreakGlassKubeconfigIssuer(NodeCommandDependencies services, TextWriter output)
+public sealed class BreakGlassKubeconfigIssuer(NodeServices services, TextWriter output)
 {
     private const string JournalPhase = "break-glass";
 
@@ -70,14 +70,14 @@ public sealed class BreakGlassKubeconfigIssuer(NodeCommandDependencies services,
         var hasEvent = await TryRecordEventAsync(node, signers, detail, cancellationToken);
         return string.Create(
                 CultureInfo.InvariantCulture,
-                $"This kubeconfig has all permissions until {ReadableTimeFormatter.Minutes(until)}. "
+                $"This kubeconfig has all permissions until {ReadableTime.Minutes(until)}. "
                     + $"Only a rotation of the cluster CA revokes it earlier. "
             )
             + $"It is recorded in {services.Paths.BreakGlassJournal}"
             + (hasEvent ? " and as an Event of the ControlPlane." : "; no API server answered, so there is no Event.");
     }
 
-    private string Issue(ClusterKeySet signers, string user, string server, TimeSpan life)
+    private string Issue(SignerSet signers, string user, string server, TimeSpan life)
     {
         try
         {
@@ -95,10 +95,10 @@ public sealed class BreakGlassKubeconfigIssuer(NodeCommandDependencies services,
         }
     }
 
-    private (NodeIdentity Node, ClusterKeySet Signers) Node() =>
+    private (NodeIdentity Node, SignerSet Signers) Node() =>
         services.Host.IsRoot
         && NodeIdentity.TryLoad(services.Paths) is { Role: NodeRole.ControlPlane } node
-        && ClusterKeySet.TryLoad(services.Paths) is { } signers
+        && SignerSet.TryLoad(services.Paths) is { } signers
             ? (node, signers)
             : throw new CpctlException(
                 ExitCode.BadInput,
@@ -111,17 +111,12 @@ public sealed class BreakGlassKubeconfigIssuer(NodeCommandDependencies services,
     /// Records a warning Event that an emergency (break-glass) certificate was issued, and returns whether that worked. It authenticates
     /// with a separate short-lived certificate, so that only the user's requests appear under the emergency identity.
     /// </summary>
-    private async Task<bool> TryRecordEventAsync(
-        NodeIdentity node,
-        ClusterKeySet signers,
-        string detail,
-        CancellationToken cancellationToken
-    )
+    private async Task<bool> TryRecordEventAsync(NodeIdentity node, SignerSet signers, string detail, CancellationToken cancellationToken)
     {
         using var limit = new TimeoutToken(EventLimit, cancellationToken);
         try
         {
-            var own = new ClusterConnectionConfig { Endpoints = [LocalApiServerAccess.Url, new Uri($"https://{node.Endpoint}")] };
+            var own = new ClusterConnectionConfig { Endpoints = [LocalApi.Url, new Uri($"https://{node.Endpoint}")] };
             using var api = new KubernetesClient(
                 ShortLivedAdminCredentials.Of(own, signers, $"cpctl:administrator:{node.Name}", EventLimit * 2, services.Time),
                 services.Time,

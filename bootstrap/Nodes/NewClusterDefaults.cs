@@ -10,7 +10,7 @@ namespace Cpctl.Bootstrap.Nodes;
 /// Fills in the settings of a new cluster that depend on the first node: the endpoint (the virtual IP, else the node's), the cpctl image,
 /// <see cref="KubeProxyEnabledDefault"/> and <see cref="ProxyEnvironment"/>.
 /// </summary>
-public sealed class NewClusterDefaults(ICriClient cri)
+public sealed class NewClusterDefaults(ICri cri)
 {
     /// <summary>Whether to throw if no image for the agent and the operator is found. When false, the image stays unset.</summary>
     public bool RequiresImage { get; init; } = true;
@@ -21,7 +21,7 @@ public sealed class NewClusterDefaults(ICriClient cri)
     /// </summary>
     public Func<string, string?> Environment { get; init; } = _ => null;
 
-    public async Task<ControlPlane> CompleteAsync(ControlPlane given, NodeNameAndAddress node, CancellationToken cancellationToken)
+    public async Task<ControlPlane> CompleteAsync(ControlPlane given, NodeNaming node, CancellationToken cancellationToken)
     {
         var spec = KubeProxyEnabledDefault.OfNewCluster(given.Spec) with
         {
@@ -35,7 +35,7 @@ public sealed class NewClusterDefaults(ICriClient cri)
         };
     }
 
-    private static NodeNameAndAddress Shared(ControlPlaneSpec spec, NodeNameAndAddress node) =>
+    private static NodeNaming Shared(ControlPlaneSpec spec, NodeNaming node) =>
         spec.VirtualAddresses is [var address, ..] ? node with { Ip = address } : node;
 
     // Finds the cpctl image. Returns null if the container runtime does not answer and this build has no released image; the preflight
@@ -44,11 +44,11 @@ public sealed class NewClusterDefaults(ICriClient cri)
     {
         try
         {
-            return await CpctlImageSelector.FindAsync(cri, BuildInfo.Version, ReleasedCpctlImageLocator.OfThisProgram, cancellationToken);
+            return await CpctlImage.FindAsync(cri, BuildInfo.Version, ReleasedImage.OfThisProgram, cancellationToken);
         }
         catch (CriException)
         {
-            return ReleasedCpctlImageLocator.OfThisProgram;
+            return ReleasedImage.OfThisProgram;
         }
         catch (CpctlException) when (!RequiresImage)
         {

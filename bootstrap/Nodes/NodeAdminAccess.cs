@@ -18,7 +18,7 @@ internal static class NodeAdminAccess
     public static ClusterConnectionConfig Access(NodePaths paths, TimeProvider time)
     {
         var access = ClusterConnectionConfig.FromKubeconfig(paths.AdminKubeconfig);
-        return ClusterKeySet.TryLoad(paths) is { } signers && NodeIdentity.TryLoad(paths) is { } node
+        return SignerSet.TryLoad(paths) is { } signers && NodeIdentity.TryLoad(paths) is { } node
             ? ShortLivedAdminCredentials.Of(access, signers, $"cpctl:administrator:{node.Name}", Lifetime, time)
             : access;
     }

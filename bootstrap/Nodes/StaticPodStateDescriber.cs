@@ -5,7 +5,7 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.Bootstrap.Nodes;
 
 /// <summary>Describes the state of a static pod on this node from the container runtime, the only source while there is no API.</summary>
-public sealed class StaticPodStateDescriber(ICriClient cri, NodePaths paths, string nodeName)
+public sealed class StaticPodStateDescriber(ICri cri, NodePaths paths, string nodeName)
 {
     private const int LogLines = 10;
 
@@ -59,7 +59,7 @@ public sealed class StaticPodStateDescriber(ICriClient cri, NodePaths paths, str
     {
         try
         {
-            return ComponentImages.InManifest(File.ReadAllText(paths.Manifest(podName)));
+            return Images.InManifest(File.ReadAllText(paths.Manifest(podName)));
         }
         catch (Exception e) when (e is IOException or InvalidDataException)
         {
@@ -83,7 +83,7 @@ public sealed class StaticPodStateDescriber(ICriClient cri, NodePaths paths, str
         // containerd reports exit code 255 and "Unknown" for a container that it no longer finds. The log is then from the previous run.
         if (status is { ExitCode: 255, Reason: "Unknown" })
             return "ended when the machine or its container runtime stopped; the kubelet has not restarted it yet";
-        var lines = ContainerLogReader.ReadLastLines(paths.At(status.LogPath), LogLines);
+        var lines = ContainerLog.ReadLastLines(paths.At(status.LogPath), LogLines);
         var log = lines.Count == 0 ? "" : "; its last log lines:\n" + string.Join('\n', lines);
         return $"exited with code {status.ExitCode} after {container.Attempt} restarts{log}";
     }

@@ -8,17 +8,17 @@ namespace Cpctl.Bootstrap.Preflight;
 internal static class ContainerdAdviceRewriter
 {
     /// <summary>Extends a preflight remedy that edits containerd's default configuration file, if containerd reads another file.</summary>
-    public static CheckFinding Adapt(CheckFinding finding, IHost host) =>
-        finding.Remedy.Contains(ContainerdConfigPathFinder.DefaultConfig, StringComparison.Ordinal) && Other(host) is { } file
+    public static Finding Adapt(Finding finding, IHost host) =>
+        finding.Remedy.Contains(ContainerdCommandLine.DefaultConfig, StringComparison.Ordinal) && Other(host) is { } file
             ? finding with
             {
-                Remedy = $"containerd reads another file here. First {ContainerdConfigPathFinder.HowToLeave(file)}. {finding.Remedy}",
+                Remedy = $"containerd reads another file here. First {ContainerdCommandLine.HowToLeave(file)}. {finding.Remedy}",
             }
             : finding;
 
     /// <summary>Returns containerd.service's config file if it is not the default. Ignores other containerds, such as Docker's.</summary>
     private static string? Other(IHost host) =>
         host.FindProcesses("containerd").FirstOrDefault(process => process.Unit == "containerd.service") is { } service
-            ? ContainerdConfigPathFinder.OtherConfig(service.Arguments)
+            ? ContainerdCommandLine.OtherConfig(service.Arguments)
             : null;
 }

@@ -7,26 +7,21 @@ namespace Cpctl.Bootstrap.Preflight;
 /// <summary>A read-only preflight check, run concurrently with the others. Its description says when a machine passes.</summary>
 public sealed class PreflightCheck : NamedCheck<PreflightInput>
 {
-    private readonly Func<PreflightInput, PreflightMachine, CancellationToken, Task<IReadOnlyList<CheckFinding>>> _run;
+    private readonly Func<PreflightInput, PreflightMachine, CancellationToken, Task<IReadOnlyList<Finding>>> _run;
+
+    internal PreflightCheck(string name, Severity worst, string passes, Func<PreflightInput, PreflightMachine, IEnumerable<Finding>> run)
+        : this(name, worst, passes, (subject, machine, _) => Task.FromResult<IReadOnlyList<Finding>>([.. run(subject, machine)])) { }
 
     internal PreflightCheck(
         string name,
-        FindingSeverity worst,
+        Severity worst,
         string passes,
-        Func<PreflightInput, PreflightMachine, IEnumerable<CheckFinding>> run
-    )
-        : this(name, worst, passes, (subject, machine, _) => Task.FromResult<IReadOnlyList<CheckFinding>>([.. run(subject, machine)])) { }
-
-    internal PreflightCheck(
-        string name,
-        FindingSeverity worst,
-        string passes,
-        Func<PreflightInput, PreflightMachine, CancellationToken, Task<IReadOnlyList<CheckFinding>>> run
+        Func<PreflightInput, PreflightMachine, CancellationToken, Task<IReadOnlyList<Finding>>> run
     )
         : base(name, passes) => (Worst, _run) = (worst, run);
 
     /// <summary>The highest severity that the check reports.</summary>
-    public FindingSeverity Worst { get; }
+    public Severity Worst { get; }
 
     /// <summary>Whether --ignore accepts this check. False where continuing could only fail, or would destroy something.</summary>
     public bool CanBeIgnored { get; init; } = true;
@@ -37,7 +32,7 @@ public sealed class PreflightCheck : NamedCheck<PreflightInput>
     /// <summary>Whether the check also runs before cpctl adopts a kubeadm node, because even a working node can fail it.</summary>
     internal bool IsForAdoption { get; init; }
 
-    internal async Task<IReadOnlyList<CheckFinding>> RunAsync(PreflightInput subject, PreflightMachine machine, CancellationToken token)
+    internal async Task<IReadOnlyList<Finding>> RunAsync(PreflightInput subject, PreflightMachine machine, CancellationToken token)
     {
         try
         {
@@ -52,4 +47,4 @@ public sealed class PreflightCheck : NamedCheck<PreflightInput>
 }
 
 /// <summary>The host, runtime and clock that preflight checks read.</summary>
-internal sealed record PreflightMachine(IHost Host, ICriClient Cri, TimeProvider Time);
+internal sealed record PreflightMachine(IHost Host, ICri Cri, TimeProvider Time);

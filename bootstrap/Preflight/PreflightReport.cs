@@ -4,25 +4,25 @@ using Cpctl.Bootstrap.Preflight.Checks;
 
 namespace Cpctl.Bootstrap.Preflight;
 
-public sealed record PreflightReport(IReadOnlyList<CheckFinding> Findings)
+public sealed record PreflightReport(IReadOnlyList<Finding> Findings)
 {
     /// <summary>The preflight findings that do not block the command, including those of checks that could not run.</summary>
-    public IEnumerable<CheckFinding> Warnings => Findings.Where(finding => !finding.IsError);
+    public IEnumerable<Finding> Warnings => Findings.Where(finding => !finding.IsError);
 
-    public IReadOnlyList<CheckFinding> Blocking => [.. Findings.Where(finding => finding.IsError)];
+    public IReadOnlyList<Finding> Blocking => [.. Findings.Where(finding => finding.IsError)];
 
     /// <summary>
     /// The exit code for the findings: 0 when none blocks the command, 3 when the command would harm existing data, and 1 otherwise.
     /// </summary>
     public ExitCode Code =>
         Blocking.Count == 0 ? ExitCode.Done
-        : Blocking.Any(finding => finding.Severity == FindingSeverity.Harm) ? ExitCode.Refused
+        : Blocking.Any(finding => finding.Severity == Severity.Harm) ? ExitCode.Refused
         : ExitCode.Failed;
 
     /// <summary>Names of the checks whose findings <c>cpctl preflight --fix</c> can correct.</summary>
     public IReadOnlyList<string> Fixable =>
         [
-            .. PreflightCheckCatalog
+            .. PreflightCatalog
                 .All.Where(check => check.Fix is not null && Findings.Any(finding => finding.Check == check.Name && !finding.IsManual))
                 .Select(check => check.Name),
         ];
@@ -31,10 +31,10 @@ public sealed record PreflightReport(IReadOnlyList<CheckFinding> Findings)
     internal PreflightReport Ignoring(IReadOnlyList<string> names) =>
         new([
             .. Findings.Select(finding =>
-                finding.Severity == FindingSeverity.Error && names.Contains(finding.Check, StringComparer.Ordinal)
+                finding.Severity == Severity.Error && names.Contains(finding.Check, StringComparer.Ordinal)
                     ? finding with
                     {
-                        Severity = FindingSeverity.Warning,
+                        Severity = Severity.Warning,
                         IsIgnored = true,
                     }
                     : finding

@@ -14,17 +14,17 @@ public sealed class PreflightRunner
     private PreflightRunner(PreflightMachine machine, IEnumerable<PreflightCheck> checks) => (_machine, _checks) = (machine, checks);
 
     /// <summary>Adjusts a finding's remedy to this machine, for example to the configuration file that its containerd reads.</summary>
-    private Func<CheckFinding, CheckFinding> Adapt { get; init; } = finding => finding;
+    private Func<Finding, Finding> Adapt { get; init; } = finding => finding;
 
-    public static PreflightRunner Standard(IHost host, ICriClient cri, TimeProvider time) =>
-        new(new(host, cri, time), PreflightCheckCatalog.All) { Adapt = finding => ContainerdAdviceRewriter.Adapt(finding, host) };
+    public static PreflightRunner Standard(IHost host, ICri cri, TimeProvider time) =>
+        new(new(host, cri, time), PreflightCatalog.All) { Adapt = finding => ContainerdAdviceRewriter.Adapt(finding, host) };
 
     /// <summary>Selects the checks to run before cpctl adopts a kubeadm node: those that even a working node can fail.</summary>
-    public static PreflightRunner OfAdoption(IHost host, ICriClient cri, TimeProvider time) =>
-        new(new(host, cri, time), PreflightCheckCatalog.All.Where(check => check.IsForAdoption));
+    public static PreflightRunner OfAdoption(IHost host, ICri cri, TimeProvider time) =>
+        new(new(host, cri, time), PreflightCatalog.All.Where(check => check.IsForAdoption));
 
     /// <summary>Selects the checks of <c>cpctl doctor</c>: those that are quick, write nothing, and apply to an installed node.</summary>
-    public static PreflightRunner OfRunningNode(IHost host, ICriClient cri, TimeProvider time) =>
+    public static PreflightRunner OfRunningNode(IHost host, ICri cri, TimeProvider time) =>
         Standard(host, cri, time)
             .Only([
                 ContainerRuntimeCheck.Definition,
@@ -58,7 +58,7 @@ public sealed class PreflightRunner
     }
 
     /// <summary>Runs one check. An exception becomes a non-blocking finding, so that a broken check can't stop the command.</summary>
-    private async Task<IReadOnlyList<CheckFinding>> RunOneAsync(PreflightCheck check, PreflightInput subject, CancellationToken token)
+    private async Task<IReadOnlyList<Finding>> RunOneAsync(PreflightCheck check, PreflightInput subject, CancellationToken token)
     {
         try
         {
@@ -67,7 +67,7 @@ public sealed class PreflightRunner
         catch (Exception e) when (e is not OperationCanceledException)
         {
             const string Remedy = "This is usually harmless. If a later step fails, check this first.";
-            return check.Named([new CheckFinding(FindingSeverity.Unchecked, null, $"the check could not run: {e.Message}", Remedy)]);
+            return check.Named([new Finding(Severity.Unchecked, null, $"the check could not run: {e.Message}", Remedy)]);
         }
     }
 }

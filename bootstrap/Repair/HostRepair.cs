@@ -13,16 +13,16 @@ namespace Cpctl.Bootstrap.Repair;
 /// </summary>
 public sealed class HostRepair
 {
-    private readonly NodeCommandDependencies _services;
+    private readonly NodeServices _services;
     private readonly NodePaths _paths;
     private readonly Action<string> _log;
     private readonly KubeletServiceControl _kubelet;
 
     /// <param name="log">Receives one sentence for each repair.</param>
-    public HostRepair(NodeCommandDependencies services, Action<string> log)
+    public HostRepair(NodeServices services, Action<string> log)
         : this(services, new KubeletServiceControl(services.Host, services.Paths), log) { }
 
-    internal HostRepair(NodeCommandDependencies services, KubeletServiceControl kubelet, Action<string> log) =>
+    internal HostRepair(NodeServices services, KubeletServiceControl kubelet, Action<string> log) =>
         (_services, _paths, _kubelet, _log) = (services, services.Paths, kubelet, log);
 
     /// <returns>What could not be repaired, one sentence each.</returns>
@@ -49,7 +49,7 @@ public sealed class HostRepair
         var problems = new List<string>();
         try
         {
-            await _kubelet.RepairAsync(new NodeFileRepairer(_paths, _services.Time, _log), cancellationToken);
+            await _kubelet.RepairAsync(new FileRepair(_paths, _services.Time, _log), cancellationToken);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or CpctlException)
         {
@@ -81,7 +81,7 @@ public sealed class HostRepair
     /// </summary>
     private bool IsRecovering()
     {
-        var files = new QuorumRecoveryFiles(_paths);
+        var files = new RecoveryFiles(_paths);
         return File.Exists(files.Record) || File.Exists(files.InPlaceRecord) || Directory.Exists(files.Manifests);
     }
 }

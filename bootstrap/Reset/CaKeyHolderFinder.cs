@@ -18,7 +18,7 @@ internal static class CaKeyHolderFinder
     /// <param name="nodes">Every ControlPlaneNode.</param>
     /// <param name="members">The etcd members as the operator reports them.</param>
     public static string? FindOther(
-        ClusterKeySet own,
+        SignerSet own,
         string name,
         IReadOnlyCollection<ControlPlaneNode> nodes,
         IReadOnlyCollection<EtcdMemberStatus> members,
@@ -41,7 +41,7 @@ internal static class CaKeyHolderFinder
     /// Whether another node reports that it holds the same CAs and keys as this node, or newer ones. False if it reports nothing, because
     /// it may have lost them.
     /// </summary>
-    private static bool Holds(NodeSigningKeysStatus? there, ClusterKeySet own) =>
+    private static bool Holds(NodeSigningKeysStatus? there, SignerSet own) =>
         there is { Problem: null, Generation: { } generation }
         && (generation > own.Generation || (generation == own.Generation && there.Authority == own.Cluster.Active.Fingerprint));
 }

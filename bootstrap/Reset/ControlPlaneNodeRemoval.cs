@@ -81,7 +81,7 @@ internal sealed class ControlPlaneNodeRemoval(
         try
         {
             await peers.DeleteAsync(ResourceTypes.ControlPlaneNodes, null, identity.Name, cancellationToken);
-            await new SignersSecretStore(peers).RemoveAsync(identity.Name, ClusterKeySet.TryLoad(paths), cancellationToken);
+            await new SignersSecretStore(peers).RemoveAsync(identity.Name, SignerSet.TryLoad(paths), cancellationToken);
             await peers.DeleteAsync(ResourceTypes.Nodes, null, identity.Name, cancellationToken);
             return null;
         }

@@ -15,7 +15,7 @@ namespace Cpctl.Bootstrap.Reset;
 /// </summary>
 internal sealed class NodeCleaner(
     NodePaths paths,
-    ICriClient cri,
+    ICri cri,
     IApiServerPortSwitch slots,
     KubeletServiceControl kubelet,
     Polling polling,
@@ -30,7 +30,7 @@ internal sealed class NodeCleaner(
     public async Task<string?> RunAsync(bool destroyKeys, Action<string> report, CancellationToken cancellationToken)
     {
         // Archive all files of this reset in one folder.
-        var folder = Path.Combine(paths.ArchiveDirectory, CompactTimeFormatter.Seconds(time.GetUtcNow()) + "-reset");
+        var folder = Path.Combine(paths.ArchiveDirectory, CompactTime.Seconds(time.GetUtcNow()) + "-reset");
         var archive = new NodeFileArchiver(folder, time);
         report("stopping the kubelet");
         StopKubeletBeforePods(archive);

@@ -9,7 +9,7 @@ namespace Cpctl.Bootstrap.Reset;
 
 /// <summary><c>cpctl reset</c>: shows the plan for this machine and carries it out after confirmation.</summary>
 /// <param name="options">Client options for requests to the other nodes' API servers.</param>
-public sealed class NodeReset(NodeCommandDependencies services, KubernetesClientOptions options, IUserDialog dialog)
+public sealed class NodeReset(NodeServices services, KubernetesClientOptions options, IUserDialog dialog)
 {
     /// <param name="yes">The user confirmed already.</param>
     /// <param name="dryRun">Only describes the plan.</param>
@@ -36,7 +36,7 @@ public sealed class NodeReset(NodeCommandDependencies services, KubernetesClient
         if (plan.Kind == ResetKind.Refuse)
             throw Refused(plan);
         if (plan.Kind == ResetKind.Nothing)
-            return EscapedTerminalLine.Of($"Nothing to do: {plan.Reason}.\n");
+            return TerminalLine.Of($"Nothing to do: {plan.Reason}.\n");
         if (dryRun)
             return Describe(plan, situation) + "\n";
         if (!yes)
@@ -47,7 +47,7 @@ public sealed class NodeReset(NodeCommandDependencies services, KubernetesClient
             async progress =>
             {
                 var advice = await sequence.RunAsync(plan, situation, destroyKeys: holder is not null, progress, cancellationToken);
-                return Result(situation, holder) + (advice is null ? "" : EscapedTerminalLine.Of($"{advice}\n"));
+                return Result(situation, holder) + (advice is null ? "" : TerminalLine.Of($"{advice}\n"));
             },
             cancellationToken
         );
@@ -55,17 +55,17 @@ public sealed class NodeReset(NodeCommandDependencies services, KubernetesClient
 
     private string Result(ResetObservations situation, string? holder)
     {
-        var done = EscapedTerminalLine.Of($"This machine is no longer a node. Its files are in {services.Paths.ArchiveDirectory}.\n");
+        var done = TerminalLine.Of($"This machine is no longer a node. Its files are in {services.Paths.ArchiveDirectory}.\n");
         if (situation.Identity is not { Role: NodeRole.ControlPlane })
             return done;
 
         var archive = services.Paths.ArchiveDirectory;
         if (holder is not null && Directory.Exists(archive) && Directory.GetFiles(archive, "*-before-*.tar") is [_, ..] bundles)
-            done += EscapedTerminalLine.Of($"These backups stay, and have the cluster's keys unencrypted: {string.Join(", ", bundles)}.\n");
+            done += TerminalLine.Of($"These backups stay, and have the cluster's keys unencrypted: {string.Join(", ", bundles)}.\n");
         return done
             + (
                 holder is not null
-                    ? EscapedTerminalLine.Of($"Its copies of the cluster's keys were destroyed; {holder} still holds the keys.\n")
+                    ? TerminalLine.Of($"Its copies of the cluster's keys were destroyed; {holder} still holds the keys.\n")
                     : "They include the cluster's private keys, because no other node is known to hold them: "
                         + "protect that directory, or destroy it.\n"
             );

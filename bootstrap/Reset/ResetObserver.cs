@@ -33,7 +33,7 @@ internal sealed class ResetObserver(NodePaths paths, TimeProvider time)
     /// Derives from etcd's member list whether this node is a member, and how many other voters are healthy. Without a quorum the result
     /// reports a problem, unless this node is the only voter or has no etcd data.
     /// </summary>
-    internal ResetObservations FromView(NodeIdentity identity, bool traces, EtcdClusterView view)
+    internal ResetObservations FromView(NodeIdentity identity, bool traces, ClusterView view)
     {
         var own = view.FindByPeerUrl(EtcdUrls.Peer(identity.Ip));
         if (!view.IsLinearizable)

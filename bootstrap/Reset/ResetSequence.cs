@@ -20,7 +20,7 @@ namespace Cpctl.Bootstrap.Reset;
 
 /// <summary>Resets a node: removes it from its cluster if necessary, then stops its pods and archives its files.</summary>
 /// <param name="options">Client options for requests to the other nodes' API servers.</param>
-internal sealed class ResetSequence(NodeCommandDependencies services, KubernetesClientOptions options)
+internal sealed class ResetSequence(NodeServices services, KubernetesClientOptions options)
 {
     private const string LeavePhase = "leave";
     private const string CleanPhase = "clean-up";
@@ -43,7 +43,7 @@ internal sealed class ResetSequence(NodeCommandDependencies services, Kubernetes
             return null;
         try
         {
-            if (ClusterKeySet.TryLoad(services.Paths) is not { } own)
+            if (SignerSet.TryLoad(services.Paths) is not { } own)
                 return null;
             using var peers = await PeersAsync(identity, cancellationToken);
             var nodes = await peers.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken);
@@ -124,9 +124,7 @@ internal sealed class ResetSequence(NodeCommandDependencies services, Kubernetes
         );
         var others = nodes
             .Where(node => node.Metadata.Name != identity.Name && node.Spec.Role == NodeRoles.ControlPlane)
-            .Select(node => new Uri(
-                $"https://{new NodeNameAndAddress(node.Metadata.Name!, node.Spec.Ip).Endpoint(ComponentPorts.ApiServer)}"
-            ));
+            .Select(node => new Uri($"https://{new NodeNaming(node.Metadata.Name!, node.Spec.Ip).Endpoint(ComponentPorts.ApiServer)}"));
         return new KubernetesClient(
             access.WithEndpoints([.. others, new Uri($"https://{identity.Endpoint}")]),
             services.Time,

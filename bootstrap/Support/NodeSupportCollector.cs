@@ -13,7 +13,7 @@ namespace Cpctl.Bootstrap.Support;
 /// <summary>
 /// Collects this node's data without needing the API: the state of its agent, etcd and container runtime, its files and its logs.
 /// </summary>
-internal sealed class NodeSupportCollector(NodeCommandDependencies services, NodeIdentity identity, SupportFormatters texts, int logBytes)
+internal sealed class NodeSupportCollector(NodeServices services, NodeIdentity identity, SupportFormatters texts, int logBytes)
 {
     /// <summary>The timeout of a metrics request; a source that hangs is left out.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(5);
@@ -54,7 +54,7 @@ internal sealed class NodeSupportCollector(NodeCommandDependencies services, Nod
     private async Task<string> AgentAsync(CancellationToken cancellationToken)
     {
         using var agent = new AgentSocketClient(services.Paths);
-        return JsonSerializer.Serialize(await agent.StatusAsync(cancellationToken), SupportJson.Default.AgentNodeReport) + "\n";
+        return JsonSerializer.Serialize(await agent.StatusAsync(cancellationToken), SupportJson.Default.NodeReport) + "\n";
     }
 
     private async Task<string> EtcdAsync(CancellationToken cancellationToken)
@@ -81,7 +81,7 @@ internal sealed class NodeSupportCollector(NodeCommandDependencies services, Nod
 
     private static async Task<string> MetricsAsync(int port, CancellationToken cancellationToken)
     {
-        using var http = NetworkConnector.Current.Client(new SocketsHttpHandler { UseProxy = false }, Limit);
+        using var http = Network.Current.Client(new SocketsHttpHandler { UseProxy = false }, Limit);
         return await http.GetStringAsync(new Uri($"http://127.0.0.1:{port}/metrics"), cancellationToken);
     }
 }

@@ -15,7 +15,7 @@ namespace Cpctl.Bootstrap.Support;
 /// <param name="texts">Formats the container list and etcd's status as text.</param>
 /// <param name="report">Prints one progress line.</param>
 public sealed class SupportArchiveBuilder(
-    NodeCommandDependencies services,
+    NodeServices services,
     Func<KubernetesClient> open,
     SupportFormatters texts,
     Func<string, Task> report
@@ -35,7 +35,7 @@ public sealed class SupportArchiveBuilder(
         CancellationToken cancellationToken
     )
     {
-        var name = $"cpctl-support-{CompactTimeFormatter.Seconds(services.Time.GetUtcNow())}.tar.gz";
+        var name = $"cpctl-support-{CompactTime.Seconds(services.Time.GetUtcNow())}.tar.gz";
         var target = Path.GetFullPath(file ?? name);
         if (Path.Exists(target))
             throw new CpctlException(ExitCode.Refused, $"{target} is not overwritten", "the file exists", "Choose another name with -o.");
@@ -61,7 +61,7 @@ public sealed class SupportArchiveBuilder(
         await using var archive = new SupportArchive(output, redaction, services.Time.GetUtcNow());
         if (identity is not null)
         {
-            await report(EscapedTerminalLine.Of($"collecting from this node, {identity.Name}"));
+            await report(TerminalLine.Of($"collecting from this node, {identity.Name}"));
             await new NodeSupportCollector(services, identity, texts, logMegabytes << 20).CollectAsync(archive, cancellationToken);
         }
 

@@ -89,7 +89,7 @@ internal static class SupportFileAllowlist
             text.AppendLine(
                 CultureInfo.InvariantCulture,
                 $"{Convert.ToString((int)entry.UnixFileMode, 8), 5} {size, 12} "
-                    + $"{ReadableTimeFormatter.Seconds(new DateTimeOffset(entry.LastWriteTimeUtc))} "
+                    + $"{ReadableTime.Seconds(new DateTimeOffset(entry.LastWriteTimeUtc))} "
                     + $"{paths.OnNode(entry.FullName)}{(entry.LinkTarget is { } target ? $" -> {target}" : "")}"
             );
         }

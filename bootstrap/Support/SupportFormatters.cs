@@ -10,6 +10,6 @@ namespace Cpctl.Bootstrap.Support;
 /// <param name="Overview">Renders overview.html, and calls the given function to redact each string read from the cluster.</param>
 public sealed record SupportFormatters(
     Func<IEnumerable<CriContainer>, string> Containers,
-    Func<EtcdClusterView, string> Etcd,
+    Func<ClusterView, string> Etcd,
     Func<IKubernetesClient, Func<string, string>, CancellationToken, Task<string>> Overview
 );

@@ -9,5 +9,5 @@ namespace Cpctl.Bootstrap.Support;
     WriteIndented = true,
     GenerationMode = JsonSourceGenerationMode.Metadata
 )]
-[JsonSerializable(typeof(AgentNodeReport))]
+[JsonSerializable(typeof(NodeReport))]
 internal sealed partial class SupportJson : JsonSerializerContext;

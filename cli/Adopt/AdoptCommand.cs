@@ -75,12 +75,7 @@ internal static class AdoptCommand
                 if (parsed.GetValue(dryRun))
                     return await ShowAsync(services, given, OutputFormat.Table, cancellationToken);
 
-                var adoption = new ClusterAdoption(
-                    services.Backups,
-                    given,
-                    new ConsoleDialog(services, "adopt start"),
-                    AdoptionPlanFormatter.Of
-                );
+                var adoption = new ClusterAdoption(services.Backups, given, new ConsoleDialog(services, "adopt start"), AdoptionText.Of);
                 await services.Console.Out.WriteAsync(await adoption.RunAsync(cancellationToken));
                 return (int)ExitCode.Done;
             }
@@ -127,7 +122,7 @@ internal static class AdoptCommand
         var skip = command.AddFlag("--skip-workers", "Leave the workers without agents for now.");
         return async (parsed, cancellationToken) =>
             new(
-                parsed.GetValue(patch) is { } file ? await ClusterConfigFileLoader.ReadPatchAsync(file, cancellationToken) : null,
+                parsed.GetValue(patch) is { } file ? await ConfigFile.ReadPatchAsync(file, cancellationToken) : null,
                 parsed.GetValue(image),
                 parsed.GetValue(skip)
             );
@@ -142,7 +137,7 @@ internal static class AdoptCommand
     {
         var plan = await new AdoptionPlanner(services, options).RunAsync(cancellationToken);
         if (format == OutputFormat.Table)
-            await services.Console.Out.WriteAsync(AdoptionPlanFormatter.Of(plan));
+            await services.Console.Out.WriteAsync(AdoptionText.Of(plan));
         else
             ResultWriter.Write(services.Console.Out, format, plan, AdoptJson.Default.AdoptionPlan);
         return (int)(plan.Refusals.Count == 0 ? ExitCode.Done : ExitCode.Refused);

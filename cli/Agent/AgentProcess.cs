@@ -75,7 +75,7 @@ internal static class AgentProcess
                     loggers
                 );
 
-            async Task<IReadOnlyList<UpgradeRehearsalFinding>> RehearseAsync(ControlPlaneSpec spec, CancellationToken token)
+            async Task<IReadOnlyList<RehearsalFinding>> RehearseAsync(ControlPlaneSpec spec, CancellationToken token)
             {
                 // Read the ConfigMaps that the spec names as an administrator, because the agent's own RBAC role does not allow that.
                 RehearsalRequest? request = null;
@@ -98,7 +98,7 @@ internal static class AgentProcess
     )
     {
         var own = new ControlPlaneNodeRebuilder(services.Paths, node, token =>
-            new EtcdClusterObserver(members).ObserveAsync([EtcdConnection.LocalUrl.GetLeftPart(UriPartial.Authority)], token)
+            new ClusterObserver(members).ObserveAsync([EtcdConnection.LocalUrl.GetLeftPart(UriPartial.Authority)], token)
         );
         IObjectRestorer[] restorers =
         [

@@ -23,8 +23,7 @@ internal sealed class LineLogger(string category, TextWriter output, TimeProvide
             return;
         var now = Rfc3339.Milliseconds(time.GetUtcNow());
         var line =
-            $"{now} {Name(logLevel)} {category}[{eventId.Id}] "
-            + $"{UntrustedTextEscaper.OfLine(UrlPasswordRedactor.Hide(formatter(state, exception)))}";
+            $"{now} {Name(logLevel)} {category}[{eventId.Id}] {EscapedText.OfLine(UrlPasswordRedactor.Hide(formatter(state, exception)))}";
         lock (output)
         {
             output.WriteLine(line);

@@ -22,7 +22,7 @@ internal static class MachineCommand
         var task = new Command("task", "Adopts this node, or returns it to kubeadm.") { Hidden = true };
         task.SetAction((_, cancellationToken) => new NodeTaskSystemdUnit(services).ServeAsync(services.Console.Error, cancellationToken));
         var pod = new Command("task-pod", "Brings a task from a pod to its host.") { Hidden = true };
-        pod.SetAction((_, cancellationToken) => NodeTaskPodEntrypoint.RunAsync(services, services.Console.Out, cancellationToken));
+        pod.SetAction((_, cancellationToken) => TaskPodProgram.RunAsync(services, services.Console.Out, cancellationToken));
         return new Command("machine", "Runs in units of systemd; not for interactive use.")
         {
             Hidden = true,

@@ -54,7 +54,7 @@ internal static class ApplyCommand
                     Prunes = parsed.GetValue(prune),
                     RolloutLimit = parsed.GetValue(noWait) ? null : parsed.GetValue(limit) ?? TimeSpan.FromHours(1),
                 };
-                return ApplyReportPrinter.Write(
+                return ApplyReportText.Write(
                     services.Console,
                     await lines.ShowAsync(apply.RunAsync(cancellationToken), cancellationToken),
                     apply.IsDryRun

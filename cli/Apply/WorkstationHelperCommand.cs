@@ -20,7 +20,7 @@ internal static class WorkstationHelperCommand
         cluster.SetAction(
             async (_, cancellationToken) =>
             {
-                using var api = ClusterConnection.Open(services, KubeconfigSelection.WithoutHome);
+                using var api = ClusterConnection.Open(services, ClusterTarget.WithoutHome);
                 var asked = await services.Console.In.ReadToEndAsync(cancellationToken);
                 await services.Console.Out.WriteLineAsync(await WorkstationRequestHandler.AnswerAsync(api, asked, cancellationToken));
             }
@@ -30,18 +30,15 @@ internal static class WorkstationHelperCommand
         drain.SetAction(
             async (parsed, cancellationToken) =>
             {
-                using var api = ClusterConnection.Open(services, KubeconfigSelection.WithoutHome);
-                await new NodeRemovalDrainer(api, services.Time, services.Console.Out).RunAsync(
-                    parsed.GetRequiredValue(name),
-                    cancellationToken
-                );
+                using var api = ClusterConnection.Open(services, ClusterTarget.WithoutHome);
+                await new RemovalDrain(api, services.Time, services.Console.Out).RunAsync(parsed.GetRequiredValue(name), cancellationToken);
             }
         );
         var dns = new Command("dns", "Waits until the cluster's DNS has settled after the removal of a node.");
         dns.SetAction(
             async (_, cancellationToken) =>
             {
-                using var api = ClusterConnection.Open(services, KubeconfigSelection.WithoutHome);
+                using var api = ClusterConnection.Open(services, ClusterTarget.WithoutHome);
                 await new DnsReadyWaiter(api, services.Time, services.Console.Out).RunAsync(cancellationToken);
             }
         );
@@ -49,7 +46,7 @@ internal static class WorkstationHelperCommand
         ready.SetAction(
             async (_, cancellationToken) =>
             {
-                using var api = ClusterConnection.Open(services, KubeconfigSelection.WithoutHome);
+                using var api = ClusterConnection.Open(services, ClusterTarget.WithoutHome);
                 var nodes = (await services.Console.In.ReadToEndAsync(cancellationToken)).Split(' ', StringSplitOptions.TrimEntries);
                 await new NodeReadyWaiter(api, services.Time, services.Console.Out).RunAsync(nodes, cancellationToken);
             }

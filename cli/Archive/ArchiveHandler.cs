@@ -20,7 +20,7 @@ internal sealed class ArchiveHandler(CliServices services)
         var items = new JsonArray();
         foreach (var entry in entries)
         {
-            table.Add(entry.Kind, Time(entry), MegabyteFormatter.Of(entry.Bytes), services.Paths.OnNode(entry.Path));
+            table.Add(entry.Kind, Time(entry), Megabytes.Of(entry.Bytes), services.Paths.OnNode(entry.Path));
             items.Add(
                 (JsonNode)
                     new JsonObject
@@ -54,11 +54,11 @@ internal sealed class ArchiveHandler(CliServices services)
             if (!dryRun)
                 Attempt(() => _contents.Remove(entry), entry.Path);
             services.Console.Out.WriteLine(
-                $"{(dryRun ? "would remove" : "removed")} {services.Paths.OnNode(entry.Path)} ({MegabyteFormatter.Of(entry.Bytes)} MB)"
+                $"{(dryRun ? "would remove" : "removed")} {services.Paths.OnNode(entry.Path)} ({Megabytes.Of(entry.Bytes)} MB)"
             );
         }
 
-        var freed = MegabyteFormatter.Of(gone.Sum(entry => entry.Bytes));
+        var freed = Megabytes.Of(gone.Sum(entry => entry.Bytes));
         services.Console.Error.WriteLine($"{gone.Count} of {entries.Count} {(dryRun ? "would be removed" : "removed")}, {freed} MB");
         if (!hasData && entries.Any(entry => entry.HoldsData))
         {

@@ -131,7 +131,7 @@ internal static class BackupBrowseCommands
             {
                 services.Console.Error.WriteLine($"serving {moment}");
                 services.Console.Error.WriteLine(
-                    $"read-only, until {ReadableTimeFormatter.Seconds(services.Time.GetUtcNow() + duration)} or Ctrl-C. In another shell:"
+                    $"read-only, until {ReadableTime.Seconds(services.Time.GetUtcNow() + duration)} or Ctrl-C. In another shell:"
                 );
                 var line = services.IsRemote ? BackupTunnel.Announcement(kubeconfig) : $"export KUBECONFIG={kubeconfig}";
                 services.Console.Out.WriteLine(line);
@@ -149,7 +149,7 @@ internal static class BackupBrowseCommands
         {
             console.Error.WriteLine($"from {comparison.From}\nto   {comparison.To}");
             foreach (var change in comparison.Changes)
-                console.Out.Write(isSummary ? EscapedTerminalLine.Of($"{change.Change} {change.Name}\n") : change.Diff);
+                console.Out.Write(isSummary ? TerminalLine.Of($"{change.Change} {change.Name}\n") : change.Diff);
             console.Error.WriteLine($"objects that differ: {comparison.Changes.Count}");
         }
         else
@@ -179,7 +179,7 @@ internal static class BackupBrowseCommands
             : throw new CpctlException(
                 ExitCode.Failed,
                 "not every kind was compared",
-                NameListFormatter.Of(comparison.Unreadable, "; "),
+                NameList.Of(comparison.Unreadable, "; "),
                 "If a conversion webhook or a KMS plugin does not answer, start it. Or choose other kinds with --kind."
             );
     }

@@ -28,7 +28,7 @@ internal sealed class BackupBrowseOptions
     {
         _pin.Validators.Add(result =>
         {
-            if (result.Tokens is [var token] && !CaPublicKeyPin.TryParse(token.Value, out _))
+            if (result.Tokens is [var token] && !AuthorityPin.TryParse(token.Value, out _))
                 result.AddError("--ca-cert-hash must be sha256: followed by 64 hexadecimal digits.");
         });
         if (findsMoment)
@@ -41,7 +41,7 @@ internal sealed class BackupBrowseOptions
 
     /// <summary>Connects to this node's live cluster. Ignores $KUBECONFIG, which may point to a backup's temporary API server.</summary>
     public static Func<KubernetesClient> Live(CliServices services) =>
-        () => ClusterConnection.Open(services, new KubeconfigSelection(services.Paths.AdminKubeconfig));
+        () => ClusterConnection.Open(services, new ClusterTarget(services.Paths.AdminKubeconfig));
 
     /// <summary>Returns the backup location that the user gave, or else the backup destination of this node's cluster.</summary>
     public static Task<string> LocationAsync(CliServices services, string? given, string? at, CancellationToken cancellationToken) =>
@@ -56,7 +56,7 @@ internal sealed class BackupBrowseOptions
     public BackupApiServer Cluster(CliServices services, ParseResult parsed) =>
         new(
             Access(services),
-            new BackupTrustPolicy(CaPublicKeyPin.ParseOrNull(parsed.GetValue(_pin)), parsed.GetValue(_unsigned)),
+            new BackupTrustPolicy(AuthorityPin.ParseOrNull(parsed.GetValue(_pin)), parsed.GetValue(_unsigned)),
             services.Console.Error
         );
 

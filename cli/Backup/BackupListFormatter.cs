@@ -11,7 +11,7 @@ namespace Cpctl.Cli.Backup;
 /// <summary>Formats lists of backups as a table, JSON or YAML.</summary>
 internal static class BackupListFormatter
 {
-    public static void Write(SanitizingTerminalWriter output, OutputFormat format, IEnumerable<EtcdBackup> backups)
+    public static void Write(TerminalWriter output, OutputFormat format, IEnumerable<EtcdBackup> backups)
     {
         var table = new TextTable("NAME", "PHASE", "BEGUN", "NODE", "REVISION", "SIZE MB", "VERIFIED", "DRILLED", "FILE", "MESSAGE");
         var items = new JsonArray();
@@ -25,7 +25,7 @@ internal static class BackupListFormatter
                 Time(begun),
                 status.Node,
                 Number(status.Revision),
-                MegabyteFormatter.Of(status.SizeBytes),
+                Megabytes.Of(status.SizeBytes),
                 status.Verified == true ? "yes" : "no",
                 Drilled(status.Drill),
                 status.File,
@@ -63,7 +63,7 @@ internal static class BackupListFormatter
     }
 
     public static void Write(
-        SanitizingTerminalWriter output,
+        TerminalWriter output,
         OutputFormat format,
         IEnumerable<StoredBundle> bundles,
         IReadOnlyList<RestorableRange> spans
@@ -78,7 +78,7 @@ internal static class BackupListFormatter
                 Time(bundle.Record?.CreatedAt),
                 bundle.Record?.Node,
                 Number(bundle.Record?.Revision),
-                MegabyteFormatter.Of(bundle.SizeBytes),
+                Megabytes.Of(bundle.SizeBytes),
                 State(bundle)
             );
             items.Add(
@@ -120,7 +120,7 @@ internal static class BackupListFormatter
         };
 
     private static void Write(
-        SanitizingTerminalWriter output,
+        TerminalWriter output,
         OutputFormat format,
         TextTable table,
         JsonArray items,
@@ -149,7 +149,7 @@ internal static class BackupListFormatter
                 Time(span.Until),
                 $"{Number(span.First)}-{Number(span.Last)}",
                 Number(span.Segments),
-                MegabyteFormatter.Of(span.SizeBytes)
+                Megabytes.Of(span.SizeBytes)
             );
         }
 

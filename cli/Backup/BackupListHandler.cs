@@ -12,7 +12,7 @@ namespace Cpctl.Cli.Backup;
 internal sealed class BackupListHandler(CliServices services)
 {
     /// <summary>Lists the EtcdBackup objects in order of creation, newest last.</summary>
-    public async Task<int> ObjectsAsync(KubeconfigSelection kubeconfig, OutputFormat format, CancellationToken cancellationToken)
+    public async Task<int> ObjectsAsync(ClusterTarget kubeconfig, OutputFormat format, CancellationToken cancellationToken)
     {
         using var client = ClusterConnection.Open(services, kubeconfig);
         var backups = await ApiErrorTranslator.ExplainAsync(() =>
@@ -25,12 +25,7 @@ internal sealed class BackupListHandler(CliServices services)
     /// <summary>
     /// Lists the backup files in a directory or bucket from the metadata stored beside them, newest first. Needs no key and no cluster.
     /// </summary>
-    public async Task<int> PlaceAsync(
-        string place,
-        KubeconfigSelection kubeconfig,
-        OutputFormat format,
-        CancellationToken cancellationToken
-    )
+    public async Task<int> PlaceAsync(string place, ClusterTarget kubeconfig, OutputFormat format, CancellationToken cancellationToken)
     {
         // Without an explicit kubeconfig, open a bucket with this machine's AWS settings: ~/.kube/config may point to a lost cluster.
         var access = kubeconfig.IsDefault ? services.Backups : services.BackupsOf(kubeconfig);

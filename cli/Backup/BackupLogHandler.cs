@@ -50,7 +50,7 @@ internal sealed class BackupLogHandler(CliServices services)
     }
 
     private static string Line(string time, string revision, string change, string ns, string name) =>
-        UntrustedTextEscaper.OfLine($"{time, -24}  {revision, -10}  {change, -8}  {ns, -16}  {name}");
+        EscapedText.OfLine($"{time, -24}  {revision, -10}  {change, -8}  {ns, -16}  {name}");
 
     private static JsonObject Json(ObjectChange change) =>
         new()

@@ -46,7 +46,7 @@ internal static class BackupManifestFormatter
         };
     }
 
-    public static void Write(SanitizingTerminalWriter output, BundleVerifyResult report)
+    public static void Write(TerminalWriter output, BundleVerifyResult report)
     {
         var manifest = report.Manifest;
         output.WriteLine(report.IsGood ? "bundle: good, every file matches the manifest" : "bundle: NOT GOOD");

@@ -25,7 +25,7 @@ internal static class EtcdDatabaseJsonFormatter
         json["members"] = List(database.Members, member => new JsonObject
         {
             ["name"] = member.Name,
-            ["id"] = EtcdIdFormatter.ToText(member.Id),
+            ["id"] = MemberId.ToText(member.Id),
             ["isLearner"] = member.IsLearner,
             ["peerURLs"] = List(member.PeerUrls, url => url),
             ["clientURLs"] = List(member.ClientUrls, url => url),

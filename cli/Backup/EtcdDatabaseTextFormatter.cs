@@ -13,7 +13,7 @@ internal static class EtcdDatabaseTextFormatter
     private const int Shown = 15;
 
     /// <param name="about">Facts about the file that do not come from the database.</param>
-    public static void Write(SanitizingTerminalWriter output, JsonObject about, SnapshotReport report)
+    public static void Write(TerminalWriter output, JsonObject about, SnapshotReport report)
     {
         var database = report.Database;
         output.WriteLine(
@@ -34,8 +34,8 @@ internal static class EtcdDatabaseTextFormatter
             Number(database.Keys),
             database.HashText,
             Number(database.TotalEntries),
-            MegabyteFormatter.Of(database.SizeBytes),
-            MegabyteFormatter.Of(database.InUseBytes),
+            Megabytes.Of(database.SizeBytes),
+            Megabytes.Of(database.InUseBytes),
             database.Fragmentation.ToString("P0", CultureInfo.InvariantCulture).Replace(" ", "", StringComparison.Ordinal),
             database.WrittenFor?.ToString()
         );
@@ -49,7 +49,7 @@ internal static class EtcdDatabaseTextFormatter
         largest.WriteSection(output);
     }
 
-    private static void WriteDamage(SanitizingTerminalWriter output, SnapshotReport report)
+    private static void WriteDamage(TerminalWriter output, SnapshotReport report)
     {
         foreach (var damage in report.Damage)
             output.WriteLine(damage.OffsetBytes is { } offset ? $"  at byte {Number(offset)}, {damage.What}" : $"  {damage.What}");
@@ -57,7 +57,7 @@ internal static class EtcdDatabaseTextFormatter
             output.WriteLine($"  and {Number(report.Database.DamageCount - report.Database.Damage.Count)} more");
     }
 
-    private static void WriteMembers(SanitizingTerminalWriter output, JsonObject about, IReadOnlyList<EtcdMemberListEntry> members)
+    private static void WriteMembers(TerminalWriter output, JsonObject about, IReadOnlyList<EtcdMemberListEntry> members)
     {
         if (about["clusterId"] is { } cluster)
         {
@@ -73,18 +73,11 @@ internal static class EtcdDatabaseTextFormatter
 
         var table = new TextTable("MEMBER", "ID", "ROLE", "PEER");
         foreach (var member in members.OrderBy(member => member.Display, StringComparer.Ordinal))
-        {
-            table.Add(
-                member.Name,
-                EtcdIdFormatter.ToText(member.Id),
-                member.IsLearner ? "learner" : "voter",
-                string.Join(",", member.PeerUrls)
-            );
-        }
+            table.Add(member.Name, MemberId.ToText(member.Id), member.IsLearner ? "learner" : "voter", string.Join(",", member.PeerUrls));
         table.WriteSection(output);
     }
 
-    private static void WriteUses(SanitizingTerminalWriter output, string heading, IReadOnlyList<KeySpaceUsage> uses)
+    private static void WriteUses(TerminalWriter output, string heading, IReadOnlyList<KeySpaceUsage> uses)
     {
         var table = new TextTable(heading, "KEYS", "KB");
         foreach (var use in uses.Take(Shown))

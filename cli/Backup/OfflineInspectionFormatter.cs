@@ -10,12 +10,12 @@ namespace Cpctl.Cli.Backup;
 /// <summary>Formats the result of inspecting a backup or a data directory as text or JSON.</summary>
 internal static class OfflineInspectionFormatter
 {
-    public static void Write(SanitizingTerminalWriter output, InspectedDataDirectory found) =>
+    public static void Write(TerminalWriter output, InspectedDataDirectory found) =>
         EtcdDatabaseTextFormatter.Write(output, About(found), found.Content);
 
     public static JsonObject ToJson(InspectedDataDirectory found) => EtcdDatabaseJsonFormatter.Of(About(found), found.Content);
 
-    public static void Write(SanitizingTerminalWriter output, InspectedBackup found)
+    public static void Write(TerminalWriter output, InspectedBackup found)
     {
         if (found.Bundle is not null)
             BackupManifestFormatter.Write(output, found.Bundle);
@@ -33,12 +33,12 @@ internal static class OfflineInspectionFormatter
     }
 
     /// <summary>Prints whether the backup is good, and its problems if it is not.</summary>
-    public static void WriteVerdict(SanitizingTerminalWriter output, string backup, InspectedBackup found)
+    public static void WriteVerdict(TerminalWriter output, string backup, InspectedBackup found)
     {
         var database = found.Snapshot?.Database;
         var held = database is null
             ? ""
-            : EscapedTerminalLine.Of($": revision {database.Revision}, {database.Keys} keys, hash {database.HashText ?? "-"}");
+            : TerminalLine.Of($": revision {database.Revision}, {database.Keys} keys, hash {database.HashText ?? "-"}");
         output.WriteLine($"{backup} is {(found.IsGood ? "good" : "NOT good")}{held}");
         foreach (var problem in found.Problems)
             output.WriteLine($"  {problem}");
@@ -54,8 +54,8 @@ internal static class OfflineInspectionFormatter
         new()
         {
             ["kind"] = "etcd data directory",
-            ["memberId"] = found.Owner is null ? null : EtcdIdFormatter.ToText(found.Owner.MemberId),
-            ["clusterId"] = found.Owner is null ? null : EtcdIdFormatter.ToText(found.Owner.ClusterId),
+            ["memberId"] = found.Owner is null ? null : MemberId.ToText(found.Owner.MemberId),
+            ["clusterId"] = found.Owner is null ? null : MemberId.ToText(found.Owner.ClusterId),
             ["log"] = found.Log is not { } log
                 ? null
                 : new JsonObject

@@ -7,7 +7,7 @@ namespace Cpctl.Cli.Bootstrap;
 /// <summary>The output of <c>cpctl bootstrap --dry-run</c> when preflight passes.</summary>
 internal static class BootstrapDryRunFormatter
 {
-    public static async Task WriteAsync(SanitizingTerminalWriter output, BootstrapRequestResolver.ResolvedBootstrapRequest request)
+    public static async Task WriteAsync(TerminalWriter output, BootstrapRequestResolver.BootstrapInput request)
     {
         var (record, spec) = (request.Record, request.Record.ControlPlane.Spec);
         await output.WriteLineAsync(
@@ -20,7 +20,7 @@ internal static class BootstrapDryRunFormatter
               pods        {spec.Networking.PodSubnet}
               services    {spec.Networking.ServiceSubnet}
               image       {spec.Images.Cpctl}
-            in these phases: {string.Join(", ", BootstrapPhaseNames.All)}.
+            in these phases: {string.Join(", ", PhaseNames.All)}.
             `cpctl render` writes all files into a directory. Nothing was changed.
             """
         );

@@ -34,7 +34,7 @@ internal sealed class BootstrapHandler(CliServices services)
         if (arguments.DryRun)
             return await DryRunAsync(request, cri, cancellationToken);
         var result = await new ConsoleDialog(services, "bootstrap").ShowAsync(
-            BootstrapPhaseNames.All,
+            PhaseNames.All,
             progress => new BootstrapSequence(services, cri).RunAsync(request, progress, cancellationToken),
             cancellationToken
         );
@@ -42,11 +42,7 @@ internal sealed class BootstrapHandler(CliServices services)
         return (int)ExitCode.Done;
     }
 
-    private async Task<int> DryRunAsync(
-        BootstrapRequestResolver.ResolvedBootstrapRequest request,
-        ICriClient cri,
-        CancellationToken cancellationToken
-    )
+    private async Task<int> DryRunAsync(BootstrapRequestResolver.BootstrapInput request, ICri cri, CancellationToken cancellationToken)
     {
         var report = await new BootstrapSequence(services, cri).PreflightAsync(request, cancellationToken);
         foreach (var warning in report.Warnings)

@@ -20,9 +20,7 @@ internal sealed class CertificateInspectHandler(CliServices services)
         var now = services.Time.GetUtcNow();
         var inspector = new PkiFileInspector(now, authority is null ? null : Authorities(authority));
         var list = new PkiFileReportList([
-            .. files.Select(file =>
-                Reading(file, () => inspector.Inspect(file == ClusterConfigFileLoader.StandardInput ? "/dev/stdin" : file))
-            ),
+            .. files.Select(file => Reading(file, () => inspector.Inspect(file == ConfigFile.StandardInput ? "/dev/stdin" : file))),
         ]);
         if (format == OutputFormat.Table)
         {
@@ -37,7 +35,7 @@ internal sealed class CertificateInspectHandler(CliServices services)
         return (int)(list.Items.All(file => file.Defects.Count == 0) ? ExitCode.Done : ExitCode.Failed);
     }
 
-    private static void Write(SanitizingTerminalWriter output, PkiFileReport file, DateTimeOffset now)
+    private static void Write(TerminalWriter output, PkiFileReport file, DateTimeOffset now)
     {
         output.WriteLine($"{file.File}: {file.Kind}");
         foreach (var found in file.Certificates)
@@ -49,8 +47,7 @@ internal sealed class CertificateInspectHandler(CliServices services)
             if (certificate.Names.Count > 0)
                 output.WriteLine($"    names       {string.Join(", ", certificate.Names)}");
             output.WriteLine(
-                $"    valid       {ReadableTimeFormatter.Seconds(certificate.NotBefore)} to "
-                    + $"{ReadableTimeFormatter.Seconds(certificate.NotAfter)}, "
+                $"    valid       {ReadableTime.Seconds(certificate.NotBefore)} to {ReadableTime.Seconds(certificate.NotAfter)}, "
                     + $"{CompactDurationFormatter.Text(certificate.NotAfter - now)} left"
             );
             var privateKey = found.HasItsKey switch

@@ -7,7 +7,7 @@ namespace Cpctl.Cli.Certs;
 /// <summary>The result of <c>cpctl certs list</c>: the certificates of the nodes.</summary>
 internal sealed record CertificateList
 {
-    public required StatusReportSource Source { get; init; }
+    public required StatusSource Source { get; init; }
 
     /// <summary>The certificates, ordered by node. Within a node the agent's order is kept: leaf certificates before CAs.</summary>
     public required IReadOnlyList<CertificateRow> Items { get; init; }
@@ -17,7 +17,7 @@ internal sealed record CertificateList
 
     public bool NeedsAttention => Items.Any(item => item.State is not (CertificateState.Valid or CertificateState.Due));
 
-    public static CertificateList Of(StatusReportSource source, IEnumerable<ControlPlaneNode> nodes, DateTimeOffset now)
+    public static CertificateList Of(StatusSource source, IEnumerable<ControlPlaneNode> nodes, DateTimeOffset now)
     {
         var ordered = nodes.OrderBy(node => node.Metadata.Name, StringComparer.Ordinal).ToList();
         return new CertificateList

@@ -11,7 +11,7 @@ namespace Cpctl.Cli.Certs;
 /// <summary>
 /// <c>cpctl certs list</c>: lists the certificates that the agents report. If the API does not answer, lists only this node's.
 /// </summary>
-internal sealed class CertificateListHandler(CliServices services, KubeconfigSelection kubeconfig)
+internal sealed class CertificateListHandler(CliServices services, ClusterTarget kubeconfig)
 {
     /// <param name="node">Null for all nodes.</param>
     /// <returns>The exit code: 1 when a certificate needs attention.</returns>
@@ -19,7 +19,7 @@ internal sealed class CertificateListHandler(CliServices services, KubeconfigSel
     {
         var list = await new ApiOrLocalAgentReader(services, kubeconfig).QueryAsync(
             api => FromApiAsync(api, cancellationToken),
-            (report, _) => CertificateList.Of(StatusReportSource.Agent, [report.Node], Now),
+            (report, _) => CertificateList.Of(StatusSource.Agent, [report.Node], Now),
             cancellationToken
         );
         if (node is not null)
@@ -34,11 +34,7 @@ internal sealed class CertificateListHandler(CliServices services, KubeconfigSel
     private DateTimeOffset Now => services.Time.GetUtcNow();
 
     private async Task<CertificateList> FromApiAsync(KubernetesClient api, CancellationToken cancellationToken) =>
-        CertificateList.Of(
-            StatusReportSource.Api,
-            await api.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken),
-            Now
-        );
+        CertificateList.Of(StatusSource.Api, await api.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken), Now);
 
     private static CertificateList Only(string node, CertificateList list) =>
         list.Items.Any(item => item.Node == node) || list.Silent.Contains(node, StringComparer.Ordinal)

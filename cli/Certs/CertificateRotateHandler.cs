@@ -12,7 +12,7 @@ using Cpctl.StaticPods.Rollouts;
 namespace Cpctl.Cli.Certs;
 
 /// <summary><c>cpctl certs rotate</c>: requests a rotation from the operator and shows its progress.</summary>
-internal sealed class CertificateRotateHandler(CliServices services, KubeconfigSelection kubeconfig)
+internal sealed class CertificateRotateHandler(CliServices services, ClusterTarget kubeconfig)
 {
     /// <param name="name">The CA or key to rotate.</param>
     /// <param name="authorities">A directory with the new CA; null lets the operator generate one.</param>
@@ -41,7 +41,7 @@ internal sealed class CertificateRotateHandler(CliServices services, KubeconfigS
         if (!wait)
         {
             await SayAsync(
-                $"the {RotationTargetNames.Title(name)} will be rotated; "
+                $"the {RotationName.Title(name)} will be rotated; "
                     + $"status.rotation of ControlPlane {ControlPlane.OnlyName} shows the progress"
             );
             return;
@@ -68,16 +68,16 @@ internal sealed class CertificateRotateHandler(CliServices services, KubeconfigS
 
         var seconds = (done.CompletedAt!.Value - done.StartedAt!.Value).TotalSeconds.ToString("0", CultureInfo.InvariantCulture);
         return SayAsync(
-            $"the {RotationTargetNames.Title(done.Name)} was rotated in {seconds} s; "
+            $"the {RotationName.Title(done.Name)} was rotated in {seconds} s; "
                 + $"no node accepts the old one{new IndentedText(Aftermath(done.Name), 0)}"
         );
     }
 
     private static string Aftermath(string name) =>
-        name == RotationTargetNames.Cluster
+        name == RotationName.Cluster
             ? "\nOlder copies of admin.conf and older join commands no longer work: "
                 + "copy /etc/kubernetes/admin.conf again, and create new join commands with `cpctl token create`."
             : "";
 
-    private Task SayAsync(EscapedTerminalLine text) => services.Console.Out.WriteLineAsync(text);
+    private Task SayAsync(TerminalLine text) => services.Console.Out.WriteLineAsync(text);
 }

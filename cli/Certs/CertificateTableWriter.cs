@@ -9,9 +9,9 @@ internal static class CertificateTableWriter
     /// <summary>How many subject alternative names the table shows. An API server has a dozen; <c>-o json</c> lists all.</summary>
     private const int NamesShown = 2;
 
-    public static void Write(SanitizingTerminalWriter output, CertificateList list)
+    public static void Write(TerminalWriter output, CertificateList list)
     {
-        if (list.Source == StatusReportSource.Agent)
+        if (list.Source == StatusSource.Agent)
             output.WriteLine("source: this node's agent (the API server does not answer); other nodes are not shown");
         var table = new TextTable("NODE", "NAME", "SUBJECT", "NAMES", "ISSUER", "EXPIRES", "LEFT", "RENEWED BY", "STATE");
         foreach (var item in list.Items)
@@ -22,7 +22,7 @@ internal static class CertificateTableWriter
                 item.Subject,
                 Names(item.Names),
                 item.Issuer,
-                ReadableTimeFormatter.Minutes(item.NotAfter),
+                ReadableTime.Minutes(item.NotAfter),
                 CompactDurationFormatter.Text(TimeSpan.FromSeconds(item.SecondsLeft)),
                 item.RenewedBy,
                 item.Served == false ? $"{item.State}, not served yet" : item.State.ToString()

@@ -185,7 +185,7 @@ internal static class CertsCommand
               cpctl certs rotate service-account --no-wait
             """
         );
-        var name = command.AddArgument<string>("name", $"What to rotate: {string.Join(", ", RotationTargetNames.All)}.");
+        var name = command.AddArgument<string>("name", $"What to rotate: {string.Join(", ", RotationName.All)}.");
         var authorities = command.AddText(
             "--pki",
             "DIRECTORY",

@@ -40,7 +40,7 @@ internal sealed class KeyRotationWatcher(IKubernetesClient api, TimeProvider tim
             return;
         throw new CpctlException(
             ExitCode.Refused,
-            $"the operator refuses this as the next {RotationTargetNames.Title(rotation.Name)}",
+            $"the operator refuses this as the next {RotationName.Title(rotation.Name)}",
             rotation.Waiting ?? "it gives no reason",
             "Use another CA, or omit --pki to let cpctl generate one. Nothing was changed."
         );

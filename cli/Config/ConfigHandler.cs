@@ -14,7 +14,7 @@ internal sealed class ConfigHandler(CliServices services)
 {
     public async Task ValidateAsync(string file, CancellationToken cancellationToken)
     {
-        var (given, notes) = await ClusterConfigFileLoader.ValidateAsync(file, cancellationToken);
+        var (given, notes) = await ConfigFile.ValidateAsync(file, cancellationToken);
         foreach (var note in notes)
             await services.Console.Error.WriteLineAsync($"note: {note}");
         await services.Console.Out.WriteLineAsync($"{file} is valid: Kubernetes {given.Spec.Version}, etcd {given.Spec.EtcdVersion}");
@@ -24,7 +24,7 @@ internal sealed class ConfigHandler(CliServices services)
 
     public async Task MigrateAsync(string file, CancellationToken cancellationToken)
     {
-        var (text, objects) = await ClusterConfigFileLoader.MigrateAsync(file, cancellationToken);
+        var (text, objects) = await ConfigFile.MigrateAsync(file, cancellationToken);
         // Filter out control characters only on a terminal, so that a redirected file keeps characters such as carriage returns.
         await (services.Console.OutIsTerminal ? services.Console.Out : services.Console.Out.Plain).WriteAsync(text);
         await services.Console.Error.WriteLineAsync(
@@ -39,10 +39,10 @@ internal sealed class ConfigHandler(CliServices services)
 
     public async Task PrintAsync(string file, string? ip, CancellationToken cancellationToken)
     {
-        var given = await ClusterConfigFileLoader.ReadNewClusterAsync(file, cancellationToken);
+        var given = await ConfigFile.ReadNewClusterAsync(file, cancellationToken);
         using var cri = new CriClient(services.Paths.RuntimeSocket, services.Time);
         var completion = new NewClusterDefaults(cri) { RequiresImage = false, Environment = services.Host.Variable };
-        var complete = await completion.CompleteAsync(given, NodeNameAndAddress.From(null, ip, services.Host), cancellationToken);
+        var complete = await completion.CompleteAsync(given, NodeNaming.From(null, ip, services.Host), cancellationToken);
         ResultWriter.Write(
             services.Console.Out,
             OutputFormat.Yaml,

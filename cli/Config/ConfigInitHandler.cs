@@ -103,7 +103,7 @@ internal sealed class ConfigInitHandler(CliServices services)
         CancellationToken cancellationToken
     )
     {
-        var patch = request.PatchFile is null ? null : await ClusterConfigFileLoader.ReadPatchAsync(request.PatchFile, cancellationToken);
+        var patch = request.PatchFile is null ? null : await ConfigFile.ReadPatchAsync(request.PatchFile, cancellationToken);
         var given = request.Settings with
         {
             Version = request.Settings.Version ?? patch?.Fields["version"]?.ToString(),

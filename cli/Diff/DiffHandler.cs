@@ -13,11 +13,11 @@ using Cpctl.Workstation.Files;
 namespace Cpctl.Cli.Diff;
 
 /// <summary><c>cpctl diff</c>: shows what applying a configuration file would change in the cluster.</summary>
-internal sealed class DiffHandler(CliServices services, KubeconfigSelection kubeconfig)
+internal sealed class DiffHandler(CliServices services, ClusterTarget kubeconfig)
 {
     public async Task<int> RunAsync(string file, bool withFiles, OutputFormat format, CancellationToken cancellationToken)
     {
-        var changes = await ClusterConfigFileLoader.ReadChangesAsync(file, cancellationToken);
+        var changes = await ConfigFile.ReadChangesAsync(file, cancellationToken);
         if (changes.Hosts is not null)
         {
             var cluster = await ClusterFile.ReadAsync(file, cancellationToken);
@@ -35,7 +35,7 @@ internal sealed class DiffHandler(CliServices services, KubeconfigSelection kube
         return (int)(preview.Possible ? ExitCode.Done : ExitCode.Refused);
     }
 
-    private static void Write(SanitizingTerminalWriter output, SpecPreview preview)
+    private static void Write(TerminalWriter output, SpecPreview preview)
     {
         output.WriteLine($"{Summary(preview)}");
         WriteEffects(output, preview, []);
@@ -74,7 +74,7 @@ internal sealed class DiffHandler(CliServices services, KubeconfigSelection kube
         };
 
     /// <param name="shown">The lines that were already printed, and are skipped here.</param>
-    private static void WriteEffects(SanitizingTerminalWriter output, SpecPreview preview, IReadOnlyList<string> shown)
+    private static void WriteEffects(TerminalWriter output, SpecPreview preview, IReadOnlyList<string> shown)
     {
         foreach (var deletion in preview.Deletions)
             output.WriteLine($"  DELETES {deletion}");

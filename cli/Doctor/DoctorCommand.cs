@@ -19,7 +19,7 @@ internal static class DoctorCommand
             other nodes' machines for up to 20 seconds, each through a privileged pod that may pull cpctl's image, and that
             it deletes again. Machines that it can't examine are a notice. Certificates and manifests are those of this
             node, so run it on each one.
-            Checks: {string.Join(",\n", DoctorCheckCatalog.All.Chunk(7).Select(line => string.Join(", ", line)))}.
+            Checks: {string.Join(",\n", DoctorChecks.All.Chunk(7).Select(line => string.Join(", ", line)))}.
             Exit codes: 0 nothing but notices, 1 a critical finding or a warning, 2 not root or no control-plane node,
             4 no fault was found, but not everything could be checked.
 
@@ -36,7 +36,7 @@ internal static class DoctorCommand
                 HelpName = "CHECK",
             }
         );
-        ignore.AcceptOnlyFromAmong([.. DoctorCheckCatalog.All]);
+        ignore.AcceptOnlyFromAmong([.. DoctorChecks.All]);
         var local = command.AddFlag("--local", "Do not examine the other nodes' machines. Creates no pods.");
         var machine = command.AddFlag("--machine", "Examine only one machine's kubelet, address and host. Works on a worker too.");
         command.SetAction(

@@ -34,20 +34,20 @@ internal sealed class DoctorHandler(CliServices services)
         return (int)report.ExitCode;
     }
 
-    private void Write(SanitizingTerminalWriter output, DoctorReport report)
+    private void Write(TerminalWriter output, DoctorReport report)
     {
         // Print identical findings as one entry: a single cause often makes many checks report the same reason for being skipped.
         foreach (var same in report.Findings.GroupBy(finding => (finding.Severity, finding.What, finding.Remedy)))
         {
             var checks = string.Join(", ", same.Select(finding => finding.Check));
             output.WriteLine($"{Name(same.Key.Severity), -SeverityWidth}{checks}: {same.Key.What}");
-            if (same.Key.Severity != FindingSeverity.Unchecked)
+            if (same.Key.Severity != Severity.Unchecked)
                 output.WriteLine($"{"", SeverityWidth}do: {same.Key.Remedy}");
         }
 
         var counts = report.Findings.CountBy(finding => finding.Severity).Select(count => $"{Name(count.Key)} {count.Value}");
         var summary = report.Findings.Count == 0 ? "nothing found" : string.Join(", ", counts);
-        var what = IsMachineOnly ? "The machine's" : $"{DoctorCheckCatalog.All.Count}";
+        var what = IsMachineOnly ? "The machine's" : $"{DoctorChecks.All.Count}";
         output.WriteLine($"{what} checks on {report.Node}, a node of {report.Installer}: {summary}.");
     }
 
@@ -59,7 +59,7 @@ internal sealed class DoctorHandler(CliServices services)
             ["findings"] = new JsonArray([.. report.Findings.Select(ToJson)]),
         };
 
-    private static JsonObject ToJson(CheckFinding finding) =>
+    private static JsonObject ToJson(Finding finding) =>
         new()
         {
             ["severity"] = Name(finding.Severity),
@@ -68,8 +68,7 @@ internal sealed class DoctorHandler(CliServices services)
             ["remedy"] = finding.Remedy,
         };
 
-    private static string Name(FindingSeverity severity) =>
-        severity <= FindingSeverity.Error ? "critical" : severity.ToString().ToLowerInvariant();
+    private static string Name(Severity severity) => severity <= Severity.Error ? "critical" : severity.ToString().ToLowerInvariant();
 
     /// <summary>
     /// Describes how stale the ControlPlane's status is; null if it is fresh. Unlike <c>cpctl status</c>, doctor judges by the status's age

@@ -12,7 +12,7 @@ namespace Cpctl.Cli.Doctor;
 internal sealed class RemoteDoctorRunner(TimeProvider time)
 {
     /// <exception cref="InvalidDataException">The node's cpctl printed no report, for example because it is an older release.</exception>
-    public async Task<IReadOnlyList<CheckFinding>> ExamineAsync(KubernetesClient api, string node, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<Finding>> ExamineAsync(KubernetesClient api, string node, CancellationToken cancellationToken)
     {
         await using var output = new StringWriter(CultureInfo.InvariantCulture);
         await using var error = new StringWriter(CultureInfo.InvariantCulture);
@@ -30,10 +30,8 @@ internal sealed class RemoteDoctorRunner(TimeProvider time)
         return
         [
             .. from one in findings.OfType<JsonObject>()
-            let severity = Enum.TryParse<FindingSeverity>($"{one["severity"]}", ignoreCase: true, out var known)
-                ? known
-                : FindingSeverity.Error
-            select new CheckFinding(severity, null, $"{one["message"]}", "") { Check = $"{one["check"]}" },
+            let severity = Enum.TryParse<Severity>($"{one["severity"]}", ignoreCase: true, out var known) ? known : Severity.Error
+            select new Finding(severity, null, $"{one["message"]}", "") { Check = $"{one["check"]}" },
         ];
     }
 }

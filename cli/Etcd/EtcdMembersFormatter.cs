@@ -11,7 +11,7 @@ namespace Cpctl.Cli.Etcd;
 /// <summary>Formats etcd's members and alarms as tables or JSON.</summary>
 internal static class EtcdMembersFormatter
 {
-    public static void WriteStatus(SanitizingTerminalWriter output, EtcdClusterView view)
+    public static void WriteStatus(TerminalWriter output, ClusterView view)
     {
         WriteHead(output, view);
         var table = new TextTable("MEMBER", "ROLE", "HEALTHY", "VERSION", "DB MB", "IN USE MB", "HOLES", "REVISION", "LAG", "PROBLEM");
@@ -23,9 +23,9 @@ internal static class EtcdMembersFormatter
                 RoleOf(view, member),
                 member.IsHealthy ? "yes" : "no",
                 status?.Version,
-                MegabyteFormatter.Of(status?.DbSize),
-                MegabyteFormatter.Of(status?.DbSizeInUse),
-                status is null ? null : $"{DefragmentationPlanner.Percent(member).ToString(CultureInfo.InvariantCulture)}%",
+                Megabytes.Of(status?.DbSize),
+                Megabytes.Of(status?.DbSizeInUse),
+                status is null ? null : $"{Defragmentation.Percent(member).ToString(CultureInfo.InvariantCulture)}%",
                 status?.Revision.ToString(CultureInfo.InvariantCulture),
                 member.LagBehind(view.Leader)?.ToString(CultureInfo.InvariantCulture),
                 member.Problem
@@ -35,7 +35,7 @@ internal static class EtcdMembersFormatter
         table.Write(output);
     }
 
-    public static void WriteMembers(SanitizingTerminalWriter output, EtcdClusterView view)
+    public static void WriteMembers(TerminalWriter output, ClusterView view)
     {
         WriteHead(output, view);
         var table = new TextTable("MEMBER", "ID", "ROLE", "HEALTHY", "PEER", "CLIENT");
@@ -43,7 +43,7 @@ internal static class EtcdMembersFormatter
         {
             table.Add(
                 member.Info.Display,
-                EtcdIdFormatter.ToText(member.Id),
+                MemberId.ToText(member.Id),
                 RoleOf(view, member),
                 member.IsHealthy ? "yes" : "no",
                 string.Join(",", member.Info.PeerUrls),
@@ -54,7 +54,7 @@ internal static class EtcdMembersFormatter
         table.Write(output);
     }
 
-    public static void WriteAlarms(SanitizingTerminalWriter output, EtcdClusterView view)
+    public static void WriteAlarms(TerminalWriter output, ClusterView view)
     {
         if (view.Alarms.Count == 0)
         {
@@ -64,7 +64,7 @@ internal static class EtcdMembersFormatter
 
         var table = new TextTable("ALARM", "MEMBER", "ID");
         foreach (var alarm in view.Alarms)
-            table.Add(alarm.Kind.ToString(), view.Find(alarm.MemberId)?.Info.Display, EtcdIdFormatter.ToText(alarm.MemberId));
+            table.Add(alarm.Kind.ToString(), view.Find(alarm.MemberId)?.Info.Display, MemberId.ToText(alarm.MemberId));
         table.Write(output);
         if (view.Alarms.Any(alarm => alarm.Kind == EtcdAlarmKind.Corrupt))
         {
@@ -89,39 +89,39 @@ internal static class EtcdMembersFormatter
         }
     }
 
-    public static JsonObject ToJson(EtcdClusterView view) =>
+    public static JsonObject ToJson(ClusterView view) =>
         new()
         {
-            ["clusterId"] = EtcdIdFormatter.ToText(view.ClusterId),
+            ["clusterId"] = MemberId.ToText(view.ClusterId),
             ["hasQuorum"] = view.IsLinearizable,
             ["problem"] = view.Problem,
             ["items"] = new JsonArray([.. Ordered(view).Select(member => (JsonNode)ToJson(view, member))]),
             ["alarms"] = AlarmsToJson(view),
         };
 
-    public static JsonArray AlarmsToJson(EtcdClusterView view) =>
+    public static JsonArray AlarmsToJson(ClusterView view) =>
         new([
             .. view.Alarms.Select(alarm =>
-                (JsonNode)new JsonObject { ["kind"] = alarm.Kind.ToString(), ["memberId"] = EtcdIdFormatter.ToText(alarm.MemberId) }
+                (JsonNode)new JsonObject { ["kind"] = alarm.Kind.ToString(), ["memberId"] = MemberId.ToText(alarm.MemberId) }
             ),
         ]);
 
-    private static void WriteHead(SanitizingTerminalWriter output, EtcdClusterView view)
+    private static void WriteHead(TerminalWriter output, ClusterView view)
     {
         output.WriteLine(
             view.IsLinearizable
-                ? $"cluster {EtcdIdFormatter.ToText(view.ClusterId)}: {view.HealthyVoters} of {view.Voters.Count()} voters are healthy"
-                : $"cluster {EtcdIdFormatter.ToText(view.ClusterId)}: NO QUORUM, the list comes from a single member ({view.Problem})"
+                ? $"cluster {MemberId.ToText(view.ClusterId)}: {view.HealthyVoters} of {view.Voters.Count()} voters are healthy"
+                : $"cluster {MemberId.ToText(view.ClusterId)}: NO QUORUM, the list comes from a single member ({view.Problem})"
         );
         foreach (var alarm in view.Alarms)
-            output.WriteLine($"alarm {alarm.Kind} of {view.Find(alarm.MemberId)?.Info.Display ?? EtcdIdFormatter.ToText(alarm.MemberId)}");
+            output.WriteLine($"alarm {alarm.Kind} of {view.Find(alarm.MemberId)?.Info.Display ?? MemberId.ToText(alarm.MemberId)}");
     }
 
-    private static JsonObject ToJson(EtcdClusterView view, ObservedMember member) =>
+    private static JsonObject ToJson(ClusterView view, ObservedMember member) =>
         new JsonObject
         {
             ["name"] = member.Info.Name,
-            ["id"] = EtcdIdFormatter.ToText(member.Id),
+            ["id"] = MemberId.ToText(member.Id),
             ["role"] = RoleOf(view, member),
             ["healthy"] = member.IsHealthy,
             ["problem"] = member.Problem,
@@ -135,10 +135,10 @@ internal static class EtcdMembersFormatter
             ["lagEntries"] = member.LagBehind(view.Leader),
         };
 
-    private static IEnumerable<ObservedMember> Ordered(EtcdClusterView view) =>
+    private static IEnumerable<ObservedMember> Ordered(ClusterView view) =>
         view.Members.OrderBy(member => member.Info.Display, StringComparer.Ordinal).ThenBy(member => member.Id);
 
-    private static string RoleOf(EtcdClusterView view, ObservedMember member) =>
+    private static string RoleOf(ClusterView view, ObservedMember member) =>
         member.IsLearner ? "learner"
         : view.Leader?.Id == member.Id ? "leader"
         : "voter";

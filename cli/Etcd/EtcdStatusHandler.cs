@@ -31,18 +31,13 @@ internal sealed class EtcdStatusHandler(CliServices services)
         Write(format, view, EtcdMembersFormatter.WriteAlarms, () => new JsonObject { ["items"] = EtcdMembersFormatter.AlarmsToJson(view) });
     }
 
-    private async Task<EtcdClusterView> ObserveAsync(CancellationToken cancellationToken)
+    private async Task<ClusterView> ObserveAsync(CancellationToken cancellationToken)
     {
         using var etcd = NodeEtcdAccess.Open(services);
         return await etcd.ObserveAsync(cancellationToken);
     }
 
-    private void Write(
-        OutputFormat format,
-        EtcdClusterView view,
-        Action<SanitizingTerminalWriter, EtcdClusterView> table,
-        Func<JsonObject> json
-    )
+    private void Write(OutputFormat format, ClusterView view, Action<TerminalWriter, ClusterView> table, Func<JsonObject> json)
     {
         if (format == OutputFormat.Table)
             table(services.Console.Out, view);

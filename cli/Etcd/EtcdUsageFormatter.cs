@@ -11,7 +11,7 @@ internal static class EtcdUsageFormatter
 {
     private const int Shown = 10;
 
-    public static void Write(SanitizingTerminalWriter output, EtcdUsage usage)
+    public static void Write(TerminalWriter output, EtcdUsage usage)
     {
         var quota = usage.QuotaBytes is { } bytes ? $", quota {Size(bytes)}" : "";
         output.WriteLine($"database of {usage.Member ?? "the backup"}: {Size(usage.SizeBytes)}, {Size(usage.InUseBytes)} in use{quota}");
@@ -40,27 +40,19 @@ internal static class EtcdUsageFormatter
     }
 
     public static string Of(WriterResourceUsage top) =>
-        UntrustedTextEscaper.OfLine(
+        EscapedText.OfLine(
             $"{top.Writer}, with {Size(top.Bytes)} of {top.Resource}{(top.Namespace is "-" ? "" : $", most in namespace {top.Namespace}")}"
         );
 
-    private static void WriteRows(SanitizingTerminalWriter output, string heading, IReadOnlyList<UsageRow> rows)
+    private static void WriteRows(TerminalWriter output, string heading, IReadOnlyList<UsageRow> rows)
     {
         var table = new TextTable(heading, "OBJECTS", "MB", "OLD MB", "REWRITES");
         foreach (var row in rows.Take(Shown))
-        {
-            table.Add(
-                row.Name,
-                Number(row.Objects),
-                MegabyteFormatter.Of(row.Bytes),
-                MegabyteFormatter.Of(row.OldBytes),
-                Number(row.Rewrites)
-            );
-        }
+            table.Add(row.Name, Number(row.Objects), Megabytes.Of(row.Bytes), Megabytes.Of(row.OldBytes), Number(row.Rewrites));
         table.WriteSection(output);
     }
 
-    private static void WriteObjects(SanitizingTerminalWriter output, string heading, IReadOnlyList<ObjectUsage> objects)
+    private static void WriteObjects(TerminalWriter output, string heading, IReadOnlyList<ObjectUsage> objects)
     {
         var table = new TextTable(heading, "BYTES", "REWRITES", "WRITER");
         foreach (var one in objects)
@@ -71,7 +63,7 @@ internal static class EtcdUsageFormatter
     private static string Duration(long seconds) =>
         seconds >= 2 * 86_400 ? $"{Number(seconds / 86_400)} days" : GoDuration.Format(TimeSpan.FromSeconds(seconds));
 
-    private static string Size(long bytes) => $"{MegabyteFormatter.Of(bytes)} MB";
+    private static string Size(long bytes) => $"{Megabytes.Of(bytes)} MB";
 
     private static string Number(long value) => value.ToString(CultureInfo.InvariantCulture);
 }

@@ -9,7 +9,7 @@ internal static class ImageListFormatter
 {
     private const string NotKnown = "not known";
 
-    public static void Write(SanitizingTerminalWriter output, IReadOnlyList<NeededImage> images)
+    public static void Write(TerminalWriter output, IReadOnlyList<NeededImage> images)
     {
         var table = new TextTable("IMAGE", "DIGEST", "ON THIS MACHINE");
         foreach (var image in images)

@@ -6,4 +6,4 @@ namespace Cpctl.Cli.Images;
 /// <param name="Config">A configuration file; null uses the running cluster's configuration.</param>
 /// <param name="Kubeconfig">The kubeconfig for reading the running cluster's configuration.</param>
 /// <param name="Further">Additional images that the configuration does not name.</param>
-internal sealed record ImageSelection(string? Config, KubeconfigSelection Kubeconfig, IReadOnlyList<string> Further);
+internal sealed record ImageSelection(string? Config, ClusterTarget Kubeconfig, IReadOnlyList<string> Further);

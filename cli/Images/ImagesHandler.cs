@@ -88,16 +88,12 @@ internal sealed class ImagesHandler(CliServices services, bool dryRun = false)
     /// </summary>
     private async Task PutRegistriesInPlaceAsync(string file, CancellationToken cancellationToken)
     {
-        var registries = (await ClusterConfigFileLoader.ReadAsync(file, cancellationToken)).Spec.Registries;
+        var registries = (await ConfigFile.ReadAsync(file, cancellationToken)).Spec.Registries;
         if (new ContainerdRegistryConfig(services.Paths, services.Time).Apply(registries).Problem is { } problem)
             await services.Console.Error.WriteLineAsync($"warning: {problem}");
     }
 
-    private async Task<IReadOnlyList<NeededImage>> NeededAsync(
-        ImageSelection selection,
-        ICriClient cri,
-        CancellationToken cancellationToken
-    ) =>
+    private async Task<IReadOnlyList<NeededImage>> NeededAsync(ImageSelection selection, ICri cri, CancellationToken cancellationToken) =>
         await new NeededImages(services.Host, cri, services.Paths).ListAsync(
             await ConfigurationAsync(selection, cancellationToken),
             selection.Further,
@@ -107,7 +103,7 @@ internal sealed class ImagesHandler(CliServices services, bool dryRun = false)
     private async Task<ControlPlane> ConfigurationAsync(ImageSelection selection, CancellationToken cancellationToken)
     {
         if (selection.Config is { } file)
-            return await ClusterConfigFileLoader.ReadAsync(file, cancellationToken);
+            return await ConfigFile.ReadAsync(file, cancellationToken);
         try
         {
             using var api = ClusterConnection.Open(services, selection.Kubeconfig);

@@ -13,7 +13,7 @@ internal sealed class JoinHandler(CliServices services)
 {
     public async Task RunAsync(JoinArguments arguments, bool dryRun, CancellationToken cancellationToken)
     {
-        var input = ValidatedJoinArguments.Parse(arguments, NodeNameAndAddress.From(arguments.NodeName, arguments.NodeIp, services.Host));
+        var input = JoinInput.Parse(arguments, NodeNaming.From(arguments.NodeName, arguments.NodeIp, services.Host));
         if (
             JoinJournal.Finished(services.Paths) is { } finished
             && NodeIdentity.TryLoad(services.Paths) is { } identity
@@ -24,7 +24,7 @@ internal sealed class JoinHandler(CliServices services)
                 new JoinKeyStagingFolder(services.Paths).Remove();
             await services.Console.Out.WriteLineAsync(
                 $"This node ({identity.Name}) is already part of cluster {identity.ClusterId} at "
-                    + $"{identity.Endpoint} since {ReadableTimeFormatter.Minutes(finished.Time)}. Nothing to do."
+                    + $"{identity.Endpoint} since {ReadableTime.Minutes(finished.Time)}. Nothing to do."
             );
             return;
         }
@@ -49,6 +49,6 @@ internal sealed class JoinHandler(CliServices services)
         );
     }
 
-    private static bool IsSame(NodeIdentity identity, ValidatedJoinArguments input) =>
+    private static bool IsSame(NodeIdentity identity, JoinInput input) =>
         identity.Name == input.Node.Name && identity.Ip == input.Node.Ip && identity.Role == input.Role;
 }

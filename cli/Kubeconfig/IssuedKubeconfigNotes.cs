@@ -11,10 +11,10 @@ internal static class IssuedKubeconfigNotes
     /// <summary>The accepted gap between a certificate's requested and actual lifetime. Issuers round and backdate the dates.</summary>
     private static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(10);
 
-    public static void Write(SanitizingTerminalWriter output, UserKubeconfigRequest user, UserKubeconfig issued)
+    public static void Write(TerminalWriter output, UserKubeconfigRequest user, UserKubeconfig issued)
     {
         output.WriteLine(
-            $"The kubeconfig of {user.Name} is valid until {ReadableTimeFormatter.Minutes(issued.ExpiresAt)}. "
+            $"The kubeconfig of {user.Name} is valid until {ReadableTime.Minutes(issued.ExpiresAt)}. "
                 + $"It cannot be revoked; `cpctl kubeconfig revoke {user.Name}` removes roles."
         );
         var life = issued.ExpiresAt - issued.IssuedAt;

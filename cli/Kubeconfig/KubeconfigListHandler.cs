@@ -17,14 +17,7 @@ internal sealed class KubeconfigListHandler(IKubernetesClient api, CliConsole co
         {
             var table = new TextTable("USER", "GROUPS", "ISSUED", "VALID UNTIL");
             foreach (var one in issued)
-            {
-                table.Add(
-                    one.User,
-                    string.Join(',', one.Groups),
-                    ReadableTimeFormatter.Minutes(one.IssuedAt),
-                    ReadableTimeFormatter.Minutes(one.ExpiresAt)
-                );
-            }
+                table.Add(one.User, string.Join(',', one.Groups), ReadableTime.Minutes(one.IssuedAt), ReadableTime.Minutes(one.ExpiresAt));
             table.Write(console.Out);
             return (int)ExitCode.Done;
         }

@@ -28,7 +28,7 @@ internal sealed class KubeconfigRevokeHandler(IKubernetesClient api, CliConsole 
 
         await console.Out.WriteLineAsync(
             revoked.Certificates is [.., var last]
-                ? $"The certificate of {user} is valid until {ReadableTimeFormatter.Minutes(last.ExpiresAt)}: "
+                ? $"The certificate of {user} is valid until {ReadableTime.Minutes(last.ExpiresAt)}: "
                     + $"until then, roles that are bound to {user} or its groups take effect. "
                     + "Only `cpctl certs rotate cluster` invalidates it earlier, and with it everybody's kubeconfig."
                 : $"cpctl issued no certificate to {user} that is still valid"

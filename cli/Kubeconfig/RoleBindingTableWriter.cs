@@ -6,7 +6,7 @@ namespace Cpctl.Cli.Kubeconfig;
 /// <summary>Prints a user's role bindings, each with the subject (user or group) through which it applies.</summary>
 internal static class RoleBindingTableWriter
 {
-    public static void Write(SanitizingTerminalWriter output, IReadOnlyList<UserRoleBinding> bindings)
+    public static void Write(TerminalWriter output, IReadOnlyList<UserRoleBinding> bindings)
     {
         var table = new TextTable("BINDING", "NAMESPACE", "ROLE", "THROUGH");
         foreach (var binding in bindings)

@@ -17,7 +17,7 @@ internal static class MetricCatalog
         .. ProcessMetrics.All,
         .. ControllerRuntimeMetrics.All,
         .. AgentMetrics.All,
-        OperatorLivenessMonitor.Age,
+        OperatorWatch.Age,
         ArchivePruner.Removed,
         ArchivePruner.Bytes,
         .. LocalApiProxyMetrics.All,

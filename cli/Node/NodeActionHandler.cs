@@ -6,7 +6,7 @@ using Cpctl.KubeClient.Http;
 namespace Cpctl.Cli.Node;
 
 /// <summary><c>cpctl node remove</c>, <c>replace</c>, <c>promote</c>, <c>demote</c>, <c>restart</c> and <c>reboot</c>.</summary>
-internal sealed class NodeActionHandler(CliServices services, KubeconfigSelection kubeconfig, bool dryRun, bool wait)
+internal sealed class NodeActionHandler(CliServices services, ClusterTarget kubeconfig, bool dryRun, bool wait)
 {
     /// <returns>The exit code: 1 when, with <paramref name="evict"/>, the keys that the node held can't be rotated now.</returns>
     public async Task<int> RemoveAsync(string name, bool evict, bool skipDrain, CancellationToken cancellationToken)

@@ -8,7 +8,7 @@ namespace Cpctl.Cli.Node;
 /// <summary>Formats a node's settings, and the source of each, as text or JSON.</summary>
 internal static class NodeDescriptionFormatter
 {
-    public static void Write(SanitizingTerminalWriter output, NodeDescription description)
+    public static void Write(TerminalWriter output, NodeDescription description)
     {
         var node = description.Node;
         var pool = node.Spec.Pool is { } named ? $"NodePool {named}" : "no NodePool";
@@ -21,7 +21,7 @@ internal static class NodeDescriptionFormatter
         }
 
         foreach (var note in description.Notes)
-            output.WriteLine(UntrustedTextEscaper.OfLine(note));
+            output.WriteLine(EscapedText.OfLine(note));
         if (description.Kubelet.Count == 0)
             output.WriteLine("its kubelet has only the settings that cpctl gives every kubelet");
         else

@@ -6,7 +6,7 @@ using Cpctl.StaticPods.NodeObjects;
 namespace Cpctl.Cli.Node;
 
 /// <summary><c>cpctl node pool</c> and <c>describe</c>: assign a node to a NodePool, and show its effective settings.</summary>
-internal sealed class NodePoolHandler(CliServices services, KubeconfigSelection kubeconfig)
+internal sealed class NodePoolHandler(CliServices services, ClusterTarget kubeconfig)
 {
     /// <param name="pool">Null removes the node from its pool.</param>
     public async Task AssignAsync(string name, string? pool, bool dryRun, CancellationToken cancellationToken)

@@ -56,7 +56,7 @@ internal static class UserDataCommand
                     await services.Console.Out.WriteAsync(data.CloudInit());
                 else
                     ResultWriter.Write(services.Console.Out, OutputFormat.Json, data.Ignition());
-                var expires = ReadableTimeFormatter.Minutes(services.Time.GetUtcNow() + lifetime);
+                var expires = ReadableTime.Minutes(services.Time.GetUtcNow() + lifetime);
                 await services.Console.Error.WriteLineAsync(
                     parsed.GetValue(dryRun)
                         ? "No token was created: no machine can join with this user data."

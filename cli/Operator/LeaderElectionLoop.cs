@@ -32,7 +32,7 @@ internal sealed class LeaderElectionLoop(
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         await WaitForControlPlaneAsync(cancellationToken);
-        var own = new LocalClusterKeySetCache(services.Paths);
+        var own = new LocalSignerSetCache(services.Paths);
 
         // Create the controllers once and reuse them in every leadership term: they stay subscribed to the caches, so a second set would
         // duplicate the subscriptions.

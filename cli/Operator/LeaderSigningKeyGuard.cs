@@ -7,7 +7,7 @@ namespace Cpctl.Cli.Operator;
 /// Lets the operator compete for the lease only while this node's signers (the cluster's CA and signing keys) are usable. Without them it
 /// could sign nothing, would create revisions that no node can run, and would keep the lease from a working operator.
 /// </summary>
-internal sealed class LeaderSigningKeyGuard(LocalClusterKeySetCache signers, OperatorProblemTracker state, TimeProvider time)
+internal sealed class LeaderSigningKeyGuard(LocalSignerSetCache signers, OperatorProblemTracker state, TimeProvider time)
 {
     /// <summary>
     /// How often the node's CA and signing keys are checked. The agent restores lost ones within one or two passes of its loop.

@@ -57,7 +57,7 @@ internal sealed class OperatorControllerFactory(
 ) : IDisposable
 {
     private readonly List<IDisposable> _disposables = [];
-    private readonly LocalClusterKeySetCache _signers = new(services.Paths);
+    private readonly LocalSignerSetCache _signers = new(services.Paths);
 
     /// <summary>Creates the controller that restores cpctl's CRDs and RBAC roles. It must work without informers or a Lease.</summary>
     public CpctlObjectsController ComposeOwnObjects(Func<OperatorStatus> status) =>
@@ -75,7 +75,7 @@ internal sealed class OperatorControllerFactory(
     public OperatorComponents Compose()
     {
         var (paths, time) = (services.Paths, services.Time);
-        var caches = new ClusterCaches(client, new NodeClockOffsetTracker(time), _signers.Current, time, loggers);
+        var caches = new ClusterCaches(client, new NodeClocks(time), _signers.Current, time, loggers);
         var recorder = new EventRecorder(client, ComponentNames.Operator, identity.Name, time, Log<EventRecorder>());
 
         // Every operator instance runs this controller, and the one on the node of etcd's leader acts. It can't depend on the operators'
@@ -114,7 +114,7 @@ internal sealed class OperatorControllerFactory(
         var cluster = ComposeCluster(caches, recorder, progress, upgrades);
         var members = Owned(new EtcdClientPool(EtcdCredentialFiles.Operator(paths)));
         var nodes = new NodeRemovalCaches(caches.ControlPlanes, caches.Nodes, caches.KubeNodes);
-        ObserveEtcd observe = new EtcdClusterObserver(members).ObserveAsync;
+        ObserveEtcd observe = new ClusterObserver(members).ObserveAsync;
         var removal = Owned(
             new NodeRemovalController(client, recorder, nodes, observe, _signers.Required, time, Log<NodeRemovalController>())
         );
@@ -131,7 +131,7 @@ internal sealed class OperatorControllerFactory(
                     ),
                     work => administrate("encryption", work)
                 ),
-                number => caches.Revisions.Find(number) is { } revision ? RevisionKeyFingerprints.Of(revision) : null,
+                number => caches.Revisions.Find(number) is { } revision ? RevisionKeys.Of(revision) : null,
                 new OperatorNodeIdentity(identity.Name, () => SealingKey.LoadOrCreate(paths), _signers.Required, identity.Endpoint),
                 time,
                 Log<RotationController>()
@@ -164,7 +164,7 @@ internal sealed class OperatorControllerFactory(
                 time,
                 Log<StorageMigrationController>()
             ),
-            new AdmissionEnforcementRestorer(client, work => administrate("admission", work), time),
+            new AdmissionReenabler(client, work => administrate("admission", work), time),
             .. cluster,
         ];
     }
@@ -244,7 +244,7 @@ internal sealed class OperatorControllerFactory(
                 new RolloutController(
                     client,
                     new(caches.ControlPlanes, caches.Nodes, caches.RevisionSecrets, caches.Revisions),
-                    new EtcdDisruptionGateStore(pool),
+                    new EtcdGateStore(pool),
                     progress,
                     time,
                     Log<RolloutController>()

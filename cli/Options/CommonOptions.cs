@@ -50,16 +50,12 @@ internal static class CommonOptions
             DefaultValueFactory = _ => [],
         };
         option.CompletionSources.Add(_ =>
-            PreflightCheckCatalog.All.Where(check => check.CanBeIgnored).Select(check => new CompletionItem(check.Name))
+            PreflightCatalog.All.Where(check => check.CanBeIgnored).Select(check => new CompletionItem(check.Name))
         );
         option.Validators.Add(result =>
         {
-            foreach (
-                var objection in result.Tokens.Select(token => PreflightCheckCatalog.ValidateIgnoredName(token.Value)).OfType<string>()
-            )
-            {
+            foreach (var objection in result.Tokens.Select(token => PreflightCatalog.ValidateIgnoredName(token.Value)).OfType<string>())
                 result.AddError(objection);
-            }
         });
         return option;
     }

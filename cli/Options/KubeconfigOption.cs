@@ -28,6 +28,6 @@ internal sealed class KubeconfigOption : Option<string?>
     }
 
     /// <summary>Reads --kubeconfig and --context. As in kubectl, an empty --context means the current context.</summary>
-    public KubeconfigSelection Of(ParseResult parsed) =>
+    public ClusterTarget Of(ParseResult parsed) =>
         new(parsed.GetValue(this) ?? OfClusterFile, parsed.GetValue(Context) is { Length: > 0 } context ? context : null);
 }

@@ -9,7 +9,7 @@ internal static class LiveViewRunner
 {
     public static Task<int> RunAsync(
         CliServices services,
-        KubeconfigSelection kubeconfig,
+        ClusterTarget kubeconfig,
         Func<LiveClusterOverview, CancellationToken, Task> show,
         CancellationToken cancellationToken
     ) => ClusterConnection.UseAsync(services, kubeconfig, async api =>

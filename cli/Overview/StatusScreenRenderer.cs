@@ -43,7 +43,7 @@ internal static class StatusScreenRenderer
                 .SelectMany(lines => lines.Prepend(""))
                 .Skip(1)
                 .Take(height)
-                .Select(UntrustedTextEscaper.OfLine)
+                .Select(EscapedText.OfLine)
                 .Select(line => line.Length > width ? $"{line[..Math.Max(0, width - 1)]}…" : line),
         ];
     }
@@ -66,7 +66,7 @@ internal static class StatusScreenRenderer
             [] => null,
             [{ Ready: null }, ..] all => $"{all.Count}",
             var all when all.FindAll(one => one.Ready == false) is [_, ..] down =>
-                $"{all.Count - down.Count} of {all.Count} ready; not {NameListFormatter.Of(down.Select(one => one.Name))}",
+                $"{all.Count - down.Count} of {all.Count} ready; not {NameList.Of(down.Select(one => one.Name))}",
             var all => $"all {all.Count} ready",
         };
 
@@ -131,8 +131,7 @@ internal static class StatusScreenRenderer
 
         static string Because(string? why) => why is null ? "" : $": {why}";
 
-        string Took(OperationHistoryEntry step) =>
-            step.Until is { } until ? $"took {Age(until - step.From)}" : $"for {Age(now - step.From)}";
+        string Took(HistoryEntry step) => step.Until is { } until ? $"took {Age(until - step.From)}" : $"for {Age(now - step.From)}";
     }
 
     private static IEnumerable<string> Gate(StatusReport status, DateTimeOffset now) =>

@@ -9,7 +9,7 @@ namespace Cpctl.Cli.Preflight;
 /// <summary>Formats a preflight report as text or JSON.</summary>
 internal static class PreflightReportFormatter
 {
-    public static void Write(SanitizingTerminalWriter output, PreflightReport report)
+    public static void Write(TerminalWriter output, PreflightReport report)
     {
         foreach (var finding in report.Findings)
         {
@@ -45,7 +45,7 @@ internal static class PreflightReportFormatter
             ]),
         };
 
-    private static string Level(CheckFinding finding) => finding.IsError ? "error" : "warning";
+    private static string Level(Finding finding) => finding.IsError ? "error" : "warning";
 
     private static string Count(int number, string of) => number == 1 ? $"1 {of}" : $"{number} {of}s";
 }

@@ -138,7 +138,7 @@ internal sealed class LiveProgressDisplay : IPhaseProgress
 
     private static string Message(PhaseProgressLine line) => line.State == PhaseState.Running ? $"[grey]{Visible(line.Message)}[/]" : "";
 
-    private static string Visible(string text) => Markup.Escape(UntrustedTextEscaper.OfLines(text));
+    private static string Visible(string text) => Markup.Escape(EscapedText.OfLines(text));
 
     private string Time(PhaseProgressLine line) =>
         line.State switch

@@ -46,7 +46,7 @@ internal sealed class MultiHostProgressDisplay(CliConsole console, TimeProvider 
         {
             var grid = new Grid().AddColumn(new GridColumn().NoWrap()).AddColumn(new GridColumn().NoWrap()).AddColumn();
             foreach (var (host, (state, message)) in _lines.Where(line => _lines.Count <= MostLines || line.Value.State != PhaseState.Done))
-                grid.AddRow(LiveProgressDisplay.Mark(state), Markup.Escape(host), Markup.Escape(UntrustedTextEscaper.OfLine(message)));
+                grid.AddRow(LiveProgressDisplay.Mark(state), Markup.Escape(host), Markup.Escape(EscapedText.OfLine(message)));
             return grid;
         }
     }

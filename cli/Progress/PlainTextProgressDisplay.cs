@@ -55,7 +55,7 @@ internal sealed class PlainTextProgressDisplay(TextWriter output, TimeProvider t
     }
 
     private void Write(string message) =>
-        output.WriteLine(EscapedTerminalLine.Of($"[{Seconds(_started), 5}s] {_phase}: {new IndentedText(message, 2)}"));
+        output.WriteLine(TerminalLine.Of($"[{Seconds(_started), 5}s] {_phase}: {new IndentedText(message, 2)}"));
 
     private string Seconds(long since) => time.GetElapsedTime(since).TotalSeconds.ToString("0.0", CultureInfo.InvariantCulture);
 }

@@ -83,7 +83,7 @@ internal static class RecoverClusterCommand
                     return (int)ExitCode.Done;
                 if (proposal.Steps.Count > 0 && !parsed.GetValue(yes))
                     ConfirmationPrompt.Ask(console, "recover", "", "recover");
-                return ApplyReportPrinter.Write(
+                return ApplyReportText.Write(
                     console,
                     await lines.ShowAsync(recovery.RunAsync(cancellationToken), cancellationToken),
                     isDryRun: false
@@ -93,7 +93,7 @@ internal static class RecoverClusterCommand
         return command;
     }
 
-    internal static void Write(SanitizingTerminalWriter output, RecoveryProposal proposal)
+    internal static void Write(TerminalWriter output, RecoveryProposal proposal)
     {
         var table = new TextTable("HOST", "NODE", "FOUND");
         foreach (var (host, name, state) in proposal.Hosts)

@@ -11,7 +11,7 @@ namespace Cpctl.Cli.Release;
 /// <summary><c>cpctl release</c>: publishes a signed index of releases that clusters install automatically.</summary>
 internal sealed class ReleaseHandler(CliServices services, string? caFile = null, string? credentials = null)
 {
-    private SanitizingTerminalWriter Out => services.Console.Out;
+    private TerminalWriter Out => services.Console.Out;
 
     public Task<int> BuildAsync(
         string file,

@@ -60,7 +60,7 @@ internal sealed class ReleaseOptions
     public Option<string?> ImageRepository { get; }
 
     /// <summary>The release that the options describe; null without --kubernetes.</summary>
-    public Cpctl.Api.Contract.Resources.ReleaseIndexEntry? Of(ParseResult parsed) =>
+    public Cpctl.Api.Contract.Resources.Release? Of(ParseResult parsed) =>
         parsed.GetValue(_kubernetes) is not { } kubernetes
             ? null
             : new()

@@ -18,12 +18,7 @@ namespace Cpctl.Cli.Remote;
 
 /// <summary>Turns a command line into a <see cref="RemoteCommand"/>, and runs it on a node.</summary>
 /// <param name="consumed">The names of the options that selected the cluster and the node, which are not forwarded.</param>
-internal sealed class CommandForwarder(
-    CliServices services,
-    ParseResult parsed,
-    CommandPlacement placement,
-    IReadOnlyList<string?> consumed
-)
+internal sealed class CommandForwarder(CliServices services, ParseResult parsed, Placement placement, IReadOnlyList<string?> consumed)
 {
     private const string Identity = "--identity";
 
@@ -59,13 +54,7 @@ internal sealed class CommandForwarder(
 
     /// <param name="cluster">The kubeconfig for reaching the node through the API; null to use only ssh.</param>
     /// <param name="file">The cluster file; null to use only the API.</param>
-    public async Task<int> RunAsync(
-        string? node,
-        KubeconfigSelection? cluster,
-        string? file,
-        SshOptions ssh,
-        CancellationToken cancellationToken
-    )
+    public async Task<int> RunAsync(string? node, ClusterTarget? cluster, string? file, SshOptions ssh, CancellationToken cancellationToken)
     {
         if (node is null && WhyNodeMatters is { } why)
             throw new CpctlException(ExitCode.BadInput, "the command needs a node", why, "Name it with --node.");

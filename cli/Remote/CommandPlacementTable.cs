@@ -3,27 +3,21 @@ namespace Cpctl.Cli.Remote;
 /// <summary>Lists where each cpctl command runs: on the user's machine or on a node.</summary>
 internal static class CommandPlacementTable
 {
-    private static readonly CommandPlacement Etcd = new(CommandLocation.ControlPlane, "needs a certificate for etcd") { HasHost = true };
-    private static readonly CommandPlacement HandOver = new(
-        CommandLocation.ControlPlane,
-        "needs the files and keys of a control-plane node"
-    );
-    private static readonly CommandPlacement Past = new(
-        CommandLocation.ControlPlane,
-        "starts an etcd and an API server from a node's images"
-    );
-    private static readonly CommandPlacement Api = new(CommandLocation.Api, "needs only the API");
-    private static readonly CommandPlacement Images = new(CommandLocation.HereOrNode, "uses one machine's container runtime")
+    private static readonly Placement Etcd = new(CommandLocation.ControlPlane, "needs a certificate for etcd") { HasHost = true };
+    private static readonly Placement HandOver = new(CommandLocation.ControlPlane, "needs the files and keys of a control-plane node");
+    private static readonly Placement Past = new(CommandLocation.ControlPlane, "starts an etcd and an API server from a node's images");
+    private static readonly Placement Api = new(CommandLocation.Api, "needs only the API");
+    private static readonly Placement Images = new(CommandLocation.HereOrNode, "uses one machine's container runtime")
     {
         Inputs = ["--filename"],
     };
-    private static readonly CommandPlacement Backups = new(
+    private static readonly Placement Backups = new(
         CommandLocation.HereOrNode,
         "reads backups here, in a bucket, or in a node's directory"
     );
-    private static readonly CommandPlacement Archive = new(CommandLocation.NamedNode, "works on one node's archive");
+    private static readonly Placement Archive = new(CommandLocation.NamedNode, "works on one node's archive");
 
-    private static readonly (string Commands, CommandPlacement Placement)[] Rows =
+    private static readonly (string Commands, Placement Placement)[] Rows =
     [
         ("apply, recover", new(CommandLocation.Here, "reaches all hosts itself")),
         ("reset", new(CommandLocation.Here, "takes this machine apart, or with -f reaches all hosts itself")),
@@ -85,7 +79,7 @@ internal static class CommandPlacementTable
     ];
 
     /// <summary>Where each command runs, by command path such as "token create".</summary>
-    public static IReadOnlyDictionary<string, CommandPlacement> All { get; } =
+    public static IReadOnlyDictionary<string, Placement> All { get; } =
         Rows.SelectMany(row => row.Commands.Split(", ").Select(path => KeyValuePair.Create(path, row.Placement)))
             .ToDictionary(StringComparer.Ordinal);
 }

@@ -12,7 +12,7 @@ using Cpctl.Workstation.Files;
 
 namespace Cpctl.Cli.Remote;
 
-/// <summary>Adds the options that a command's <see cref="CommandPlacement"/> requires, and runs the command locally or on a node.</summary>
+/// <summary>Adds the options that a command's <see cref="Placement"/> requires, and runs the command locally or on a node.</summary>
 internal sealed class NodeTargetOptions
 {
     private const string FileVariable = "CPCTL_CLUSTER_FILE";
@@ -26,7 +26,7 @@ internal sealed class NodeTargetOptions
 
     private readonly HostOption _host = new();
     private readonly CliServices _services;
-    private readonly CommandPlacement _placement;
+    private readonly Placement _placement;
     private readonly CommandLineAction _local;
     private readonly KubeconfigOption _kubeconfig;
     private readonly SshOptionSet? _ssh;
@@ -34,7 +34,7 @@ internal sealed class NodeTargetOptions
     /// <summary>Whether the command itself uses --kubeconfig. If so, that option does not forward the command to a node.</summary>
     private readonly bool _usesKubeconfig;
 
-    private NodeTargetOptions(Command command, CommandPlacement placement, CommandLineAction local, CliServices services)
+    private NodeTargetOptions(Command command, Placement placement, CommandLineAction local, CliServices services)
     {
         (_services, _placement, _local) = (services, placement, local);
         var own = command.Options.OfType<KubeconfigOption>().FirstOrDefault();
@@ -127,7 +127,7 @@ internal sealed class NodeTargetOptions
     /// Runs <c>certs renew --kubeadm</c> over ssh on each control-plane host in turn. API servers that were down are awaited in a second
     /// pass, because etcd has no quorum until most hosts are renewed. The run stops early only if a host fails after its renewal.
     /// </summary>
-    private async Task<int> RenewOnEachHostAsync(ParseResult parsed, string file, KubeconfigSelection? cluster, CancellationToken token)
+    private async Task<int> RenewOnEachHostAsync(ParseResult parsed, string file, ClusterTarget? cluster, CancellationToken token)
     {
         var (line, worst) = (new ParsedCommandLine(parsed), 0);
         List<string> hosts = line.Value("--node") is { } only ? [only] : [.. (await HostsFile.ReadAsync(file, token)).ControlPlaneHosts];
@@ -197,7 +197,7 @@ internal sealed class NodeTargetOptions
         }
     }
 
-    private string? KubeconfigProblem(KubeconfigSelection cluster)
+    private string? KubeconfigProblem(ClusterTarget cluster)
     {
         try
         {
@@ -211,7 +211,7 @@ internal sealed class NodeTargetOptions
     }
 
     /// <summary>Whether the API works. It reads an object, because an API server without etcd still answers /version.</summary>
-    private async Task<bool> ApiAnswersAsync(KubeconfigSelection cluster, CancellationToken cancellationToken)
+    private async Task<bool> ApiAnswersAsync(ClusterTarget cluster, CancellationToken cancellationToken)
     {
         using var api = ClusterConnection.Open(_services, cluster);
         try

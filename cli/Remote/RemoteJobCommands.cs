@@ -56,7 +56,7 @@ internal static class RemoteJobCommands
             : TimeZoneInfo.CreateCustomTimeZone(request.TimeZone, request.UtcOffset, request.TimeZone, request.TimeZone);
         return new CliServices(console, new ZonedTimeProvider(zone), node.Host, node.Paths)
         {
-            TargetClusterLine = new TargetClusterPrinter(new SanitizingTerminalWriter(TextWriter.Null)),
+            TargetClusterLine = new TargetClusterPrinter(new TerminalWriter(TextWriter.Null)),
             IsRemote = true,
         };
     }

@@ -26,16 +26,16 @@ internal sealed class RenderHandler(CliServices services)
 
     public async Task RunAsync(string config, string output, string? name, string? ip, CancellationToken cancellationToken)
     {
-        var given = await ClusterConfigFileLoader.ReadNewClusterAsync(config, cancellationToken);
+        var given = await ConfigFile.ReadNewClusterAsync(config, cancellationToken);
         RequireEmpty(output);
-        var node = NodeNameAndAddress.From(name, ip, services.Host);
+        var node = NodeNaming.From(name, ip, services.Host);
         var spec = await CompleteAsync(given, node, cancellationToken);
         var endpoint = spec.ControlPlaneEndpoint!;
 
         var paths = new NodePaths(output);
         DirectoryCreator.Ensure(paths.Root, FileModes.SecretDirectory);
         var settings = PkiSettings.From(spec, endpoint);
-        var signers = ClusterKeySet.Create(settings, services.Time);
+        var signers = SignerSet.Create(settings, services.Time);
         signers.Save(paths);
         SealingKey.LoadOrCreate(paths).Dispose();
         var identity = new NodeIdentity(node.Name, node.Ip, NodeRole.ControlPlane, signers.ClusterId, endpoint)
@@ -43,7 +43,7 @@ internal sealed class RenderHandler(CliServices services)
             SecondIp = node.In(spec, services.Host).SecondIp,
         };
         identity.Save(paths);
-        NodeCredentialWriter.EnsureControlPlane(signers, settings, identity, paths, services.Time);
+        NodeCredentials.EnsureControlPlane(signers, settings, identity, paths, services.Time);
         FirstNodeFiles.Of(spec, identity, paths).WriteAll(paths);
         AtomicFile.Write(Path.Combine(paths.Root, "README.txt"), Notice, FileModes.Public);
         foreach (
@@ -74,7 +74,7 @@ internal sealed class RenderHandler(CliServices services)
     }
 
     // Fills in the spec's defaults without requiring a container runtime, because rendering must work on any machine.
-    private async Task<ControlPlaneSpec> CompleteAsync(ControlPlane given, NodeNameAndAddress node, CancellationToken cancellationToken)
+    private async Task<ControlPlaneSpec> CompleteAsync(ControlPlane given, NodeNaming node, CancellationToken cancellationToken)
     {
         using var cri = new CriClient(services.Paths.RuntimeSocket, services.Time);
         var spec = (await new NewClusterDefaults(cri) { RequiresImage = false }.CompleteAsync(given, node, cancellationToken)).Spec;

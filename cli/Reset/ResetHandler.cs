@@ -33,10 +33,6 @@ internal sealed class ResetHandler(CliServices services, bool yes, bool dryRun)
             return (int)ExitCode.Done;
         if (!yes)
             ConfirmationPrompt.Ask(console, "reset", "This ends the cluster and all its pods.", file.Endpoint);
-        return ApplyReportPrinter.Write(
-            console,
-            await lines.ShowAsync(reset.RunAsync(cancellationToken), cancellationToken),
-            isDryRun: false
-        );
+        return ApplyReportText.Write(console, await lines.ShowAsync(reset.RunAsync(cancellationToken), cancellationToken), isDryRun: false);
     }
 }

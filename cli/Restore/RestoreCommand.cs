@@ -139,7 +139,7 @@ internal static class RestoreCommand
             {
                 parsed.AddError("--at works only with bundles and their segments: an etcd snapshot has one moment.");
             }
-            else if (parsed.GetValue(pin) is { } text && !CaPublicKeyPin.TryParse(text, out _))
+            else if (parsed.GetValue(pin) is { } text && !AuthorityPin.TryParse(text, out _))
             {
                 parsed.AddError("--ca-cert-hash must be sha256: followed by 64 hexadecimal digits.");
             }
@@ -175,7 +175,7 @@ internal static class RestoreCommand
                 parsed.GetValue(inPlace)
                     ? RestoreInPlaceAsync(
                         services,
-                        new InPlaceRestoreArguments(
+                        new InPlaceArguments(
                             parsed.GetValue(file),
                             parsed.GetValue(identity) ?? [],
                             parsed.GetValue(yes),
@@ -183,7 +183,7 @@ internal static class RestoreCommand
                             parsed.GetValue(abort)
                         )
                         {
-                            AuthorityPin = CaPublicKeyPin.ParseOrNull(parsed.GetValue(pin)),
+                            AuthorityPin = AuthorityPin.ParseOrNull(parsed.GetValue(pin)),
                             At = parsed.GetValue(at),
                             AllowUnsigned = parsed.GetValue(unsigned),
                             WithVersions = parsed.GetValue(withVersions),
@@ -205,7 +205,7 @@ internal static class RestoreCommand
                             At = parsed.GetValue(at),
                             Patch = parsed.GetValue(patch),
                             TakeOver = parsed.GetValue(takeOver),
-                            AuthorityPin = CaPublicKeyPin.ParseOrNull(parsed.GetValue(pin)),
+                            AuthorityPin = AuthorityPin.ParseOrNull(parsed.GetValue(pin)),
                             Ignored = parsed.GetValue(ignore) ?? [],
                         },
                         cancellationToken
@@ -220,11 +220,7 @@ internal static class RestoreCommand
         await services.Console.Out.WriteAsync(await restore.RunAsync(arguments, cancellationToken));
     }
 
-    private static async Task RestoreInPlaceAsync(
-        CliServices services,
-        InPlaceRestoreArguments arguments,
-        CancellationToken cancellationToken
-    )
+    private static async Task RestoreInPlaceAsync(CliServices services, InPlaceArguments arguments, CancellationToken cancellationToken)
     {
         if (!arguments.Abort)
         {

@@ -30,7 +30,7 @@ internal sealed class RolloutHistoryHandler(IKubernetesClient api, CliConsole co
         {
             table.Add(
                 entry.Revision.ToString(CultureInfo.InvariantCulture),
-                entry.MadeAt is { } madeAt ? ReadableTimeFormatter.Seconds(madeAt) : null,
+                entry.MadeAt is { } madeAt ? ReadableTime.Seconds(madeAt) : null,
                 entry.Changes.Count == 0 ? null : string.Join(",", entry.Components),
                 string.Join(",", entry.RunsOn),
                 string.Join(",", entry.FailedOn),

@@ -10,7 +10,7 @@ namespace Cpctl.Cli.Services;
 /// <summary>
 /// Queries the API server about the cluster. If it does not answer, falls back to the local agent's report about this node.
 /// </summary>
-internal sealed class ApiOrLocalAgentReader(CliServices services, KubeconfigSelection kubeconfig)
+internal sealed class ApiOrLocalAgentReader(CliServices services, ClusterTarget kubeconfig)
 {
     /// <param name="api">The query to run against the API.</param>
     /// <param name="agent">Builds the result from the agent's report and the reason why the API did not answer.</param>
@@ -19,13 +19,13 @@ internal sealed class ApiOrLocalAgentReader(CliServices services, KubeconfigSele
     /// </exception>
     public Task<T> QueryAsync<T>(
         Func<KubernetesClient, Task<T>> api,
-        Func<AgentNodeReport, string, T> agent,
+        Func<NodeReport, string, T> agent,
         CancellationToken cancellationToken
     ) => ApiErrorTranslator.ExplainAsync(() => AskBothAsync(api, agent, cancellationToken));
 
     private async Task<T> AskBothAsync<T>(
         Func<KubernetesClient, Task<T>> api,
-        Func<AgentNodeReport, string, T> agent,
+        Func<NodeReport, string, T> agent,
         CancellationToken cancellationToken
     )
     {
@@ -48,7 +48,7 @@ internal sealed class ApiOrLocalAgentReader(CliServices services, KubeconfigSele
         return agent(await ReportAsync(fault, cancellationToken), fault);
     }
 
-    private async Task<AgentNodeReport> ReportAsync(string fault, CancellationToken cancellationToken)
+    private async Task<NodeReport> ReportAsync(string fault, CancellationToken cancellationToken)
     {
         try
         {

@@ -8,8 +8,7 @@ using Cpctl.Updates.Automatic;
 namespace Cpctl.Cli.Services;
 
 /// <summary>The dependencies of every command: console streams, clock, host and node paths.</summary>
-internal sealed record CliServices(CliConsole Console, TimeProvider Time, IHost Host, NodePaths Paths)
-    : NodeCommandDependencies(Time, Host, Paths)
+internal sealed record CliServices(CliConsole Console, TimeProvider Time, IHost Host, NodePaths Paths) : NodeServices(Time, Host, Paths)
 {
     public TargetClusterPrinter TargetClusterLine { get; init; } = new(Console.Error);
 
@@ -23,9 +22,9 @@ internal sealed record CliServices(CliConsole Console, TimeProvider Time, IHost 
     public Func<UpdateControllerDependencies, UpdateControllerDependencies> Updates { get; init; } = usual => usual;
 
     /// <summary>The dependencies for opening backups in a command that has no --kubeconfig option. They never use ~/.kube/config.</summary>
-    public BackupOpenDependencies Backups => BackupsOf(KubeconfigSelection.WithoutHome);
+    public BackupOpenDependencies Backups => BackupsOf(ClusterTarget.WithoutHome);
 
-    public BackupOpenDependencies BackupsOf(KubeconfigSelection cluster) =>
+    public BackupOpenDependencies BackupsOf(ClusterTarget cluster) =>
         new(this, () => ClusterConnection.Open(this, cluster), Console.InIsTerminal ? null : Console.OpenInput);
 
     public static CliServices OfProcess()

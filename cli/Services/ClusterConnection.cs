@@ -22,17 +22,17 @@ internal static class ClusterConnection
     private static readonly TimeSpan PluginTimeout = TimeSpan.FromMinutes(5);
 
     /// <exception cref="CpctlException">Exit code 2: there is no kubeconfig, or it can't be used.</exception>
-    public static KubernetesClient Open(CliServices services, KubeconfigSelection cluster) =>
+    public static KubernetesClient Open(CliServices services, ClusterTarget cluster) =>
         OpenWith(services, cluster, AccessOf(services, cluster));
 
     /// <summary>Runs the work with an API client for the cluster, and translates API errors into messages for the user.</summary>
-    public static async Task<T> UseAsync<T>(CliServices services, KubeconfigSelection cluster, Func<KubernetesClient, Task<T>> work)
+    public static async Task<T> UseAsync<T>(CliServices services, ClusterTarget cluster, Func<KubernetesClient, Task<T>> work)
     {
         using var api = Open(services, cluster);
         return await ApiErrorTranslator.ExplainAsync(() => work(api));
     }
 
-    public static KubernetesClient OpenWith(CliServices services, KubeconfigSelection cluster, ClusterConnectionConfig access) =>
+    public static KubernetesClient OpenWith(CliServices services, ClusterTarget cluster, ClusterConnectionConfig access) =>
         new(
             access,
             services.Time,
@@ -47,7 +47,7 @@ internal static class ClusterConnection
     /// <summary>
     /// Chooses the HTTP proxy: none for this node's own cluster, and the environment's for other clusters, as with kubectl.
     /// </summary>
-    internal static ProxySelector ProxiesFor(CliServices services, KubeconfigSelection cluster, ClusterConnectionConfig access)
+    internal static ProxySelector ProxiesFor(CliServices services, ClusterTarget cluster, ClusterConnectionConfig access)
     {
         var proxies = ProxySelector.FromEnvironment(services.Host.Variable);
         return proxies == ProxySelector.None || IsOwn(services, cluster) || LeadsToClusterOf(ThisNode(services.Paths), access)
@@ -57,7 +57,7 @@ internal static class ClusterConnection
 
     /// <summary>Reads the chosen kubeconfig. For a command that changes something, it also prints the target cluster.</summary>
     /// <exception cref="CpctlException">Exit code 2: there is no kubeconfig, or it can't be used.</exception>
-    public static ClusterConnectionConfig AccessOf(CliServices services, KubeconfigSelection cluster)
+    public static ClusterConnectionConfig AccessOf(CliServices services, ClusterTarget cluster)
     {
         var access = Read(services, cluster);
         services.TargetClusterLine.Write(access.Endpoints[0].AbsoluteUri.TrimEnd('/'), $"context {access.Context}");
@@ -65,7 +65,7 @@ internal static class ClusterConnection
     }
 
     /// <summary>Whether the command uses this node's admin.conf, explicitly or by default, and so targets the node's own cluster.</summary>
-    public static bool IsOwn(CliServices services, KubeconfigSelection cluster) =>
+    public static bool IsOwn(CliServices services, ClusterTarget cluster) =>
         cluster.Context is null
         && (
             NamedFiles(services, cluster) is { Length: > 0 } files
@@ -106,7 +106,7 @@ internal static class ClusterConnection
             "Use a value such as 90s or 5m."
         );
 
-    private static ClusterConnectionConfig Read(CliServices services, KubeconfigSelection cluster)
+    private static ClusterConnectionConfig Read(CliServices services, ClusterTarget cluster)
     {
         if (NamedFiles(services, cluster) is { Length: > 0 } files)
             return ClusterConnectionConfig.FromKubeconfigs(files, cluster.Context);
@@ -115,11 +115,11 @@ internal static class ClusterConnection
 
         // Fall back to the local API server if the cluster's endpoint is down, except with --context, which may name another cluster.
         var access = ClusterConnectionConfig.FromKubeconfig(services.Paths.AdminKubeconfig, cluster.Context);
-        return cluster.Context is null ? access.WithEndpoints([.. access.Endpoints, LocalApiServerAccess.Url]) : access;
+        return cluster.Context is null ? access.WithEndpoints([.. access.Endpoints, LocalApi.Url]) : access;
     }
 
     /// <summary>Reads ~/.kube/config. For root on a node, the current context is used only if it points to that node's cluster.</summary>
-    private static ClusterConnectionConfig FromHome(CliServices services, KubeconfigSelection cluster)
+    private static ClusterConnectionConfig FromHome(CliServices services, ClusterTarget cluster)
     {
         var home = services.Host.Variable("HOME") ?? services.Host.Variable("USERPROFILE");
         var file = cluster.MayUseHome && !string.IsNullOrEmpty(home) ? Path.Combine(home, ".kube", "config") : null;
@@ -150,7 +150,7 @@ internal static class ClusterConnection
         node is not null && access.Endpoints.All(url => $"{url.Host}:{url.Port}" == node.Endpoint || url.IdnHost == node.Ip);
 
     // As with kubectl, $KUBECONFIG may name several files.
-    private static string[] NamedFiles(CliServices services, KubeconfigSelection cluster) =>
+    private static string[] NamedFiles(CliServices services, ClusterTarget cluster) =>
         cluster.Kubeconfig is { } file
             ? [file]
             : services.Host.Variable("KUBECONFIG")?.Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries) ?? [];

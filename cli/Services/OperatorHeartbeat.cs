@@ -16,7 +16,7 @@ internal sealed record OperatorHeartbeat(string Subject, DateTimeOffset? At, str
 
     public string Text =>
         At is { } at
-            ? $"{Subject} was last renewed at {ReadableTimeFormatter.Seconds(at)} by the operator on {By}"
+            ? $"{Subject} was last renewed at {ReadableTime.Seconds(at)} by the operator on {By}"
             : $"{Subject} has no renewal time";
 
     public static OperatorHeartbeat OfStatus(ControlPlane controlPlane) =>

@@ -3,7 +3,7 @@ using Cpctl.Cli.Terminal;
 namespace Cpctl.Cli.Services;
 
 /// <summary>The stderr line that tells the user which cluster a command is about to change. It is printed at most once.</summary>
-internal sealed class TargetClusterPrinter(SanitizingTerminalWriter error)
+internal sealed class TargetClusterPrinter(TerminalWriter error)
 {
     private bool _isDue;
     private bool _isWritten;

@@ -40,17 +40,12 @@ internal static class StatusCommand
 
     private static Task<int> WatchAsync(
         CliServices services,
-        KubeconfigSelection kubeconfig,
+        ClusterTarget kubeconfig,
         OutputFormat format,
         CancellationToken cancellationToken
     ) =>
         format == OutputFormat.Table
-            ? LiveViewRunner.RunAsync(
-                services,
-                kubeconfig,
-                new StatusWatchHandler(services.Console, services.Time).RunAsync,
-                cancellationToken
-            )
+            ? LiveViewRunner.RunAsync(services, kubeconfig, new StatusWatch(services.Console, services.Time).RunAsync, cancellationToken)
             : throw new CpctlException(
                 ExitCode.BadInput,
                 "--watch can't be combined with --output",

@@ -14,7 +14,7 @@ using Cpctl.StaticPods.Rollouts;
 namespace Cpctl.Cli.Status;
 
 /// <summary><c>cpctl status</c>: reads the status from the API, or from this node's agent when the API does not answer.</summary>
-internal sealed class StatusHandler(CliServices services, KubeconfigSelection kubeconfig)
+internal sealed class StatusHandler(CliServices services, ClusterTarget kubeconfig)
 {
     public async Task<int> RunAsync(OutputFormat format, CancellationToken cancellationToken)
     {
@@ -56,7 +56,7 @@ internal sealed class StatusHandler(CliServices services, KubeconfigSelection ku
         }
     }
 
-    private async Task<StatusReport> FromApiAsync(KubernetesClient api, Task<AgentNodeReport?> local, CancellationToken cancellationToken)
+    private async Task<StatusReport> FromApiAsync(KubernetesClient api, Task<NodeReport?> local, CancellationToken cancellationToken)
     {
         var nodes = Task.Run(() => api.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken), cancellationToken);
         var controlPlane = await new RolloutObjectReader(api).ControlPlaneAsync(cancellationToken);
@@ -72,7 +72,7 @@ internal sealed class StatusHandler(CliServices services, KubeconfigSelection ku
     /// Fetches the local agent's report, which may hold state that the agent could not write to the API. Null when the agent does not
     /// answer or the command uses another kubeconfig than this node's.
     /// </summary>
-    private async Task<AgentNodeReport?> LocalAsync(CancellationToken cancellationToken)
+    private async Task<NodeReport?> LocalAsync(CancellationToken cancellationToken)
     {
         if (!ClusterConnection.IsOwn(services, kubeconfig) || !Path.Exists(services.Paths.AgentSocket))
             return null;

@@ -11,12 +11,10 @@ namespace Cpctl.Cli.Status;
 /// <summary>Prints a status report as text and tables.</summary>
 internal static class StatusReportWriter
 {
-    public static void Write(SanitizingTerminalWriter output, StatusReport report)
+    public static void Write(TerminalWriter output, StatusReport report)
     {
         output.WriteLine(
-            report.Source == StatusReportSource.Api
-                ? "source: the API server"
-                : "source: this node's agent (the API server does not answer)"
+            report.Source == StatusSource.Api ? "source: the API server" : "source: this node's agent (the API server does not answer)"
         );
         if (report.Cluster is { } cluster)
         {
@@ -32,7 +30,7 @@ internal static class StatusReportWriter
         foreach (var notice in report.Notices)
             output.WriteLine($"notice: {new IndentedText(notice, 4)}");
         if (report.SoonestCertificateExpiry is { } expiry)
-            output.WriteLine($"soonest certificate expiry: {ReadableTimeFormatter.Minutes(expiry)}");
+            output.WriteLine($"soonest certificate expiry: {ReadableTime.Minutes(expiry)}");
         if (report.AddressHolder() is { } holder)
             output.WriteLine($"virtual address: on {holder}");
         if (report.Rotation is { } rotation)
@@ -48,15 +46,15 @@ internal static class StatusReportWriter
     }
 
     private static string VersionText(ClusterSummary cluster, UpgradeTrialStatus? trial) =>
-        trial is { Phase: UpgradeTrialPhases.Running } ? $"{trial.Version} emulating {trial.EmulatedVersion}"
+        trial is { Phase: TrialPhases.Running } ? $"{trial.Version} emulating {trial.EmulatedVersion}"
         : cluster.Version is null || cluster.Version == cluster.WantedVersion ? cluster.WantedVersion ?? "-"
         : $"{cluster.Version} (wanted {cluster.WantedVersion})";
 
-    private static void WriteGate(SanitizingTerminalWriter output, DisruptionGateStatus? gate)
+    private static void WriteGate(TerminalWriter output, DisruptionGateStatus? gate)
     {
         if (gate is null)
             return;
-        var since = gate.Holder?.Since is { } time ? $", since {ReadableTimeFormatter.Minutes(time)}" : "";
+        var since = gate.Holder?.Since is { } time ? $", since {ReadableTime.Minutes(time)}" : "";
         if (gate.Holder is { } holder)
             output.WriteLine($"gate: {holder.Node} holds the grant for {holder.Reason}{since}");
         else
@@ -65,7 +63,7 @@ internal static class StatusReportWriter
             output.WriteLine($"  - {waiting.Node} waits with {waiting.Reason}: {waiting.WaitsFor}");
     }
 
-    private static void WriteConditions(SanitizingTerminalWriter output, StatusReport report)
+    private static void WriteConditions(TerminalWriter output, StatusReport report)
     {
         if (report.Conditions.Count == 0)
             return;
@@ -81,7 +79,7 @@ internal static class StatusReportWriter
         table.WriteSection(output);
     }
 
-    private static void WriteNodes(SanitizingTerminalWriter output, StatusReport report)
+    private static void WriteNodes(TerminalWriter output, StatusReport report)
     {
         var table = new TextTable("NODE", "ROLE", "IP", "READY", "REVISION", "TARGET", "ETCD", "COMPONENTS", "CERTIFICATES UNTIL");
         foreach (var node in report.Nodes)
@@ -95,14 +93,14 @@ internal static class StatusReportWriter
                 node.TargetRevision?.ToString(CultureInfo.InvariantCulture),
                 node.Etcd,
                 $"{node.Components.Count(component => component.Ready)}/{node.Components.Count}",
-                node.SoonestCertificateExpiry is { } expiry ? ReadableTimeFormatter.Minutes(expiry) : null
+                node.SoonestCertificateExpiry is { } expiry ? ReadableTime.Minutes(expiry) : null
             );
         }
 
         table.WriteSection(output);
     }
 
-    private static void WriteMembers(SanitizingTerminalWriter output, StatusReport report)
+    private static void WriteMembers(TerminalWriter output, StatusReport report)
     {
         if (report.Etcd is not { Members.Count: > 0 } etcd)
             return;

@@ -26,7 +26,7 @@ internal sealed class SupportHandler(CliServices services)
     /// <returns>The exit code: 1 when some data could not be collected.</returns>
     public async Task<int> RunAsync(
         string? output,
-        KubeconfigSelection kubeconfig,
+        ClusterTarget kubeconfig,
         bool thisNode,
         int logMegabytes,
         CancellationToken cancellationToken

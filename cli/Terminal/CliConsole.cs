@@ -5,22 +5,15 @@ namespace Cpctl.Cli.Terminal;
 /// </summary>
 internal sealed record CliConsole(
     TextReader In,
-    SanitizingTerminalWriter Out,
-    SanitizingTerminalWriter Error,
+    TerminalWriter Out,
+    TerminalWriter Error,
     bool InIsTerminal,
     bool OutIsTerminal,
     bool ErrorIsTerminal
 )
 {
     public CliConsole(TextReader input, TextWriter output, TextWriter error, bool inIsTerminal, bool outIsTerminal, bool errorIsTerminal)
-        : this(
-            input,
-            new SanitizingTerminalWriter(output),
-            new SanitizingTerminalWriter(error),
-            inIsTerminal,
-            outIsTerminal,
-            errorIsTerminal
-        ) { }
+        : this(input, new TerminalWriter(output), new TerminalWriter(error), inIsTerminal, outIsTerminal, errorIsTerminal) { }
 
     /// <summary>Standard input as bytes.</summary>
     public Func<Stream> OpenInput { get; init; } = Console.OpenStandardInput;

@@ -6,7 +6,7 @@ namespace Cpctl.Cli.Terminal;
 /// <summary>Prints an error for the user: what happened, why, and what to do about it.</summary>
 internal static class CliErrorWriter
 {
-    public static void Write(SanitizingTerminalWriter error, CpctlException exception)
+    public static void Write(TerminalWriter error, CpctlException exception)
     {
         error.WriteLine($"error: {exception.What}");
         WriteBlock(error, "why", exception.Why);
@@ -14,7 +14,7 @@ internal static class CliErrorWriter
     }
 
     /// <summary>Prints an unexpected exception in full, because only its stack trace locates the fault.</summary>
-    public static void WriteUnexpected(SanitizingTerminalWriter error, Exception exception)
+    public static void WriteUnexpected(TerminalWriter error, Exception exception)
     {
         error.WriteLine($"error: {UrlPasswordRedactor.Hide(exception.Message)}");
         WriteBlock(error, "why", "this is an unexpected error; the details below show where it occurred");
@@ -26,7 +26,7 @@ internal static class CliErrorWriter
         error.WriteLine($"{new IndentedText(UrlPasswordRedactor.Hide(exception.ToString()), 2)}");
     }
 
-    private static void WriteBlock(SanitizingTerminalWriter error, string label, string text)
+    private static void WriteBlock(TerminalWriter error, string label, string text)
     {
         if (text.Length == 0)
             return;

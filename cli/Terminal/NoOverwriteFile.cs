@@ -22,7 +22,7 @@ internal static class NoOverwriteFile
             if (OperatingSystem.IsLinux())
                 AtomicFile.Write(file, text, mode);
             else
-                LocalSecretFileWriter.Write(file, text);
+                LocalFiles.Write(file, text);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
         {

@@ -17,7 +17,7 @@ internal static class ResultWriter
     {
         if (format == OutputFormat.Yaml)
         {
-            output.Write(YamlJsonConverter.Write(result));
+            output.Write(Yaml.Write(result));
             return;
         }
 

@@ -10,7 +10,7 @@ internal sealed class TextTable(params string[] headings)
 
     /// <summary>Adds a row. A null or empty cell is shown as "-", and every cell is kept to one line.</summary>
     public void Add(params string?[] cells) =>
-        _rows.Add([.. cells.Select(cell => string.IsNullOrEmpty(cell) ? "-" : UntrustedTextEscaper.OfLine(cell))]);
+        _rows.Add([.. cells.Select(cell => string.IsNullOrEmpty(cell) ? "-" : EscapedText.OfLine(cell))]);
 
     public void Write(TextWriter output, string indent = "")
     {

@@ -13,7 +13,7 @@ using Cpctl.Pki.Joining;
 namespace Cpctl.Cli.Token;
 
 /// <summary><c>cpctl token</c>: creates, lists and deletes join tokens.</summary>
-internal sealed class TokenHandler(CliServices services, KubeconfigSelection kubeconfig)
+internal sealed class TokenHandler(CliServices services, ClusterTarget kubeconfig)
 {
     public async Task CreateAsync(
         bool isWorker,
@@ -122,6 +122,6 @@ internal sealed class TokenHandler(CliServices services, KubeconfigSelection kub
         {
             null => "never",
             { } end when end <= services.Time.GetUtcNow() => "expired",
-            { } end => ReadableTimeFormatter.Minutes(end),
+            { } end => ReadableTime.Minutes(end),
         };
 }

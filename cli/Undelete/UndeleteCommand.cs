@@ -56,7 +56,7 @@ internal static class UndeleteCommand
                     BackupBrowseOptions.Access(services),
                     await past.SourceAsync(services, parsed, cancellationToken),
                     parsed.GetValue(since) ?? (words.Length < 2 ? FileKeyRequest.Recent : null),
-                    text => services.Console.Error.WriteLine(UntrustedTextEscaper.OfLine(text))
+                    text => services.Console.Error.WriteLine(EscapedText.OfLine(text))
                 );
                 var (scope, format) = (parsed.GetValue(ns), output.Of(parsed));
                 if (words.Length < 2)

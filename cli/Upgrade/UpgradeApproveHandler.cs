@@ -12,14 +12,14 @@ internal static class UpgradeApproveHandler
     public static async Task<int> RunAsync(IKubernetesClient api, TextWriter output, bool dryRun, CancellationToken cancellationToken)
     {
         var controlPlane = await new RolloutObjectReader(api).ControlPlaneAsync(cancellationToken);
-        if (UpgradeRehearsalGate.HeldVersion(controlPlane) is not { } version)
+        if (RehearsalHold.HeldVersion(controlPlane) is not { } version)
         {
             await output.WriteLineAsync("nothing to approve: no upgrade waits for a rehearsal");
             return (int)ExitCode.Done;
         }
 
-        var approval = UpgradeRehearsalGate.Approval(UpgradeRehearsalGate.Candidate(controlPlane, version));
-        var annotations = new JsonObject { [UpgradeRehearsalGate.ApprovalAnnotation] = approval };
+        var approval = RehearsalHold.Approval(RehearsalHold.Candidate(controlPlane, version));
+        var annotations = new JsonObject { [RehearsalHold.ApprovalAnnotation] = approval };
         var patch = new JsonObject { ["metadata"] = new JsonObject { ["annotations"] = annotations } };
         if (!dryRun)
             await api.MergePatchAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, patch, cancellationToken);

@@ -39,7 +39,7 @@ internal sealed class UpgradeCommitUndoHandler(IKubernetesClient api, CliConsole
             return (int)ExitCode.Done;
 
         // Wait for the operator to create the next revision. Until then, the rollout status describes the one that started the trial.
-        var end = isCommit ? UpgradeTrialPhases.Committed : UpgradeTrialPhases.Undone;
+        var end = isCommit ? TrialPhases.Committed : TrialPhases.Undone;
         if (trial.IsOpen && !PauseAnnotation.IsRolloutPaused(stored))
             await UntilAsync(status => status.LatestRevision > stored.Status!.LatestRevision || HasEnded(status), cancellationToken);
         var code = await new RolloutStatusHandler(api, console, time).WatchAsync(OutputFormat.Table, null, cancellationToken);
@@ -58,7 +58,7 @@ internal sealed class UpgradeCommitUndoHandler(IKubernetesClient api, CliConsole
             { IsCommitted: true } trial when !isCommit => throw Refusal(
                 $"the trial of {trial.Version} has been committed",
                 $"the cluster may have stored data that {trial.From} can't read",
-                UpgradeTrialVersionRule.WayBack
+                TrialRule.WayBack
             ),
             { IsOpen: false, IsCommitted: false } trial when isCommit => throw Refusal(
                 $"the trial of {trial.Version} has been undone",

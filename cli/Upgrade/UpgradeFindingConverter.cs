@@ -5,12 +5,12 @@ using Cpctl.Api.Contract.Checks;
 namespace Cpctl.Cli.Upgrade;
 
 /// <summary>Serializes a finding with the stable JSON field names of <c>cpctl upgrade plan</c> and <c>cpctl diff</c>.</summary>
-internal sealed class UpgradeFindingConverter : JsonConverter<CheckFinding>
+internal sealed class UpgradeFindingConverter : JsonConverter<Finding>
 {
-    public override CheckFinding Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
+    public override Finding Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
         throw new NotSupportedException("cpctl only writes findings");
 
-    public override void Write(Utf8JsonWriter writer, CheckFinding value, JsonSerializerOptions options)
+    public override void Write(Utf8JsonWriter writer, Finding value, JsonSerializerOptions options)
     {
         writer.WriteStartObject();
         writer.WriteString("level", UpgradePlanWriter.Level(value.Severity));

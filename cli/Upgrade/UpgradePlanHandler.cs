@@ -10,7 +10,7 @@ using Cpctl.StaticPods.Upgrades;
 namespace Cpctl.Cli.Upgrade;
 
 /// <summary><c>cpctl upgrade plan</c>: checks whether an upgrade is possible and prints the plan. Changes nothing.</summary>
-internal sealed class UpgradePlanHandler(CliServices services, KubeconfigSelection kubeconfig)
+internal sealed class UpgradePlanHandler(CliServices services, ClusterTarget kubeconfig)
 {
     public async Task<int> RunAsync(string? version, string? etcdVersion, OutputFormat format, CancellationToken cancellationToken)
     {

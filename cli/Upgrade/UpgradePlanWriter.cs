@@ -7,7 +7,7 @@ namespace Cpctl.Cli.Upgrade;
 /// <summary>Prints an upgrade plan as text and tables.</summary>
 internal static class UpgradePlanWriter
 {
-    public static void Write(SanitizingTerminalWriter output, UpgradePlan plan)
+    public static void Write(TerminalWriter output, UpgradePlan plan)
     {
         output.WriteLine(
             plan switch
@@ -25,7 +25,7 @@ internal static class UpgradePlanWriter
             WriteApis(output, plan);
     }
 
-    public static void WriteFindings(SanitizingTerminalWriter output, IEnumerable<CheckFinding> findings)
+    public static void WriteFindings(TerminalWriter output, IEnumerable<Finding> findings)
     {
         foreach (var finding in findings)
         {
@@ -35,7 +35,7 @@ internal static class UpgradePlanWriter
         }
     }
 
-    private static void WriteComponents(SanitizingTerminalWriter output, UpgradePlan plan)
+    private static void WriteComponents(TerminalWriter output, UpgradePlan plan)
     {
         var table = new TextTable("COMPONENT", "FROM", "TO", "NODES");
         foreach (var change in plan.Components)
@@ -52,7 +52,7 @@ internal static class UpgradePlanWriter
         table.WriteSection(output);
     }
 
-    private static void WriteImages(SanitizingTerminalWriter output, UpgradePlan plan)
+    private static void WriteImages(TerminalWriter output, UpgradePlan plan)
     {
         var table = new TextTable("IMAGE", "ON", "NOT YET ON", "UNKNOWN ON");
         foreach (var image in plan.Images.GroupBy(presence => presence.Image, StringComparer.Ordinal))
@@ -65,7 +65,7 @@ internal static class UpgradePlanWriter
         table.WriteSection(output);
     }
 
-    private static void WriteApis(SanitizingTerminalWriter output, UpgradePlan plan)
+    private static void WriteApis(TerminalWriter output, UpgradePlan plan)
     {
         output.WriteLine();
         if (!plan.Apis.Any(use => use.IsUsed))
@@ -90,11 +90,11 @@ internal static class UpgradePlanWriter
         table.Write(output);
     }
 
-    public static string Level(FindingSeverity severity) =>
+    public static string Level(Severity severity) =>
         severity switch
         {
-            <= FindingSeverity.Error => "refused",
-            FindingSeverity.Warning => "warning",
+            <= Severity.Error => "refused",
+            Severity.Warning => "warning",
             _ => "note",
         };
 }

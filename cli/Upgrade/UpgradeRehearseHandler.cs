@@ -38,7 +38,7 @@ internal sealed class UpgradeRehearseHandler(CliServices services)
 
     /// <summary>Returns a warning if the rehearsed spec would fail validation in a real upgrade; null if the spec is valid.</summary>
     internal static string? RefusalWarning(ControlPlaneSpec candidate) =>
-        ControlPlaneSpecValidator.Check(candidate, [], []) is [var problem, ..]
+        SpecRules.Check(candidate, [], []) is [var problem, ..]
             ? $"warning: the upgrade to {candidate.Version} would be refused: {problem}"
             : null;
 
@@ -58,16 +58,16 @@ internal sealed class UpgradeRehearseHandler(CliServices services)
         {
             // Not a cpctl control-plane node, so assume a kubeadm node. If it is neither, the rehearsal fails with an explanation.
             var image = KubeadmNode.TryRead(services.Paths, services.Host)?.ApiServer?.Image;
-            CheckStep(image is null ? null : ImageTagParser.Of(image), version);
+            CheckStep(image is null ? null : ImageTag.Of(image), version);
             return await UpgradeRehearsal.RunAsync(new RehearsalRequest(services, version), error.WriteLine, cancellationToken);
         }
 
         // Ignore $KUBECONFIG, which may point to a different cluster from the one whose data is on this node.
-        using var api = ClusterConnection.Open(services, new KubeconfigSelection(services.Paths.AdminKubeconfig));
+        using var api = ClusterConnection.Open(services, new ClusterTarget(services.Paths.AdminKubeconfig));
         var controlPlane = await new RolloutObjectReader(api).ControlPlaneAsync(cancellationToken);
         var from = controlPlane.Status?.Version ?? controlPlane.Spec.Version;
         CheckStep(from, version);
-        var candidate = UpgradeRehearsalGate.Candidate(controlPlane, version);
+        var candidate = RehearsalHold.Candidate(controlPlane, version);
         if (RefusalWarning(candidate) is { } warning)
             await error.WriteLineAsync(warning);
         var begun = RehearsalStatusWriter.Begun(candidate, from, node.Name, time.GetUtcNow());

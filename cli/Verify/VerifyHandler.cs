@@ -11,7 +11,7 @@ namespace Cpctl.Cli.Verify;
 /// <summary><c>cpctl verify</c>: runs the checks and prints each as soon as it is done.</summary>
 internal sealed class VerifyHandler(CliServices services)
 {
-    public Task<int> RunAsync(KubeconfigSelection kubeconfig, TimeSpan timeout, OutputFormat format, CancellationToken cancellationToken) =>
+    public Task<int> RunAsync(ClusterTarget kubeconfig, TimeSpan timeout, OutputFormat format, CancellationToken cancellationToken) =>
         ClusterConnection.UseAsync(services, kubeconfig, async api =>
         {
             var results = new List<CheckResult>();
@@ -28,7 +28,7 @@ internal sealed class VerifyHandler(CliServices services)
             return (int)(results.Exists(result => result.Outcome == CheckOutcome.Failed) ? ExitCode.Failed : ExitCode.Done);
         });
 
-    public Task<int> ConformanceAsync(KubeconfigSelection kubeconfig, string? image, string? focus, CancellationToken cancellationToken) =>
+    public Task<int> ConformanceAsync(ClusterTarget kubeconfig, string? image, string? focus, CancellationToken cancellationToken) =>
         ClusterConnection.UseAsync(services, kubeconfig, async api =>
         {
             var (hasPassed, log) = await new ConformanceRun(api, services.Time, services.Console.Error).RunAsync(
@@ -41,7 +41,7 @@ internal sealed class VerifyHandler(CliServices services)
             return (int)(hasPassed ? ExitCode.Done : ExitCode.Failed);
         });
 
-    public Task<int> DryRunAsync(KubeconfigSelection kubeconfig, bool isConformance, string? image, CancellationToken cancellationToken) =>
+    public Task<int> DryRunAsync(ClusterTarget kubeconfig, bool isConformance, string? image, CancellationToken cancellationToken) =>
         ClusterConnection.UseAsync(services, kubeconfig with { IsDryRun = true }, async api =>
         {
             var limit = ClusterVerification.DefaultLimit;
@@ -58,10 +58,10 @@ internal sealed class VerifyHandler(CliServices services)
         return (int)ExitCode.Done;
     }
 
-    internal static void Write(SanitizingTerminalWriter output, CheckResult result)
+    internal static void Write(TerminalWriter output, CheckResult result)
     {
         output.WriteLine(
-            EscapedTerminalLine
+            TerminalLine
                 .Of($"{Text(result.Outcome), -7}   {result.Name, -11}   {result.Time.TotalSeconds, 5:0.0} s   {result.Detail}")
                 .TrimEnd()
         );
@@ -90,7 +90,7 @@ internal sealed class VerifyHandler(CliServices services)
             ["problems"] = new JsonArray([.. result.Problems.Select(ToJson)]),
         };
 
-    private static JsonObject ToJson(CheckFinding problem) =>
+    private static JsonObject ToJson(Finding problem) =>
         new()
         {
             ["node"] = problem.About,

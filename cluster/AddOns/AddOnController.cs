@@ -43,9 +43,7 @@ public sealed class AddOnController : ControlPlaneControllerBase
         : base(Declaration.Name, caches.ControlPlanes, Debounce, time, logger)
     {
         (_client, _rollouts, _board, _apply) = (client, rollouts, board, apply);
-        Follow(caches.ControlPlanes, change =>
-            !Equals(BatchRolloutPauseRule.Inputs(change.Previous), BatchRolloutPauseRule.Inputs(change.Object))
-        );
+        Follow(caches.ControlPlanes, change => !Equals(BatchRolloutHold.Inputs(change.Previous), BatchRolloutHold.Inputs(change.Object)));
         Follow(caches.Nodes, BuiltInManifestSets.DependOn);
         Follow(caches.KubeNodes, BuiltInManifestSets.DependOn);
         Read(caches.RevisionSecrets);

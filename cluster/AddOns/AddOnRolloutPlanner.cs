@@ -49,12 +49,12 @@ public sealed class AddOnRolloutPlanner(
             // delay, because it is not removed until a user deletes its ConfigMap.
             var isOwn =
                 addOn == AddOnDefinition.KubeProxy && (string?)live?["metadata"]?["labels"]?[ManifestApplyPreparer.Label] == addOn.Set;
-            return isOwn && BatchRolloutPauseRule.OfSpec(cluster) is { } hold
+            return isOwn && BatchRolloutHold.OfSpec(cluster) is { } hold
                 ? new([new(addOn.Set, null, $"{addOn.Set} is not removed yet: {hold.Reason}")], Line(hold, 0, 0))
                 : new([], null);
         }
 
-        if (set is null || BatchRolloutPauseRule.Judgement(cluster) == ConditionStatus.False)
+        if (set is null || BatchRolloutHold.Judgement(cluster) == ConditionStatus.False)
         {
             return new(
                 BuiltInManifestSets.Loaded(addOn.Set, null),
@@ -97,7 +97,7 @@ public sealed class AddOnRolloutPlanner(
             IsOnTrial = state.Previous is not null,
             LacksRoom = obstacle is not null,
             Replace =
-                addOn.IsDaemonSet && step is BatchRolloutStep.AssignSettingsToNodes give && IsObserved(live!)
+                addOn.IsDaemonSet && step is BatchRolloutStep.Assign give && IsObserved(live!)
                     ? [.. pods.Where(pod => give.Nodes.Contains(pod.Spec?.NodeName, StringComparer.Ordinal))]
                     : [],
         };

@@ -25,7 +25,7 @@ internal static class AddOnTemplatePlanner
     {
         var present = live is null ? wanted : AddOnRolloutState.Live(live) with { IsPaused = false };
         var attempt = $"{wanted.Id}/{RolloutRetry.LastOf(cluster)}";
-        var hold = BatchRolloutPauseRule.OfSpec(cluster);
+        var hold = BatchRolloutHold.OfSpec(cluster);
         if (present.Id == wanted.Id && present.Previous is null)
             return (wanted, new BatchRolloutStep.RolloutComplete());
         if (present.FailedAttempt == attempt)

@@ -26,9 +26,9 @@ internal static class WebhookProbe
             {
                 UseProxy = false,
                 AllowAutoRedirect = false,
-                SslOptions = TrustAnchors.FromPemOrSystem(CopiedCredentialValidator.Decode((string?)config["caBundle"])).ClientOptions(),
+                SslOptions = TrustAnchors.FromPemOrSystem(RemoteCredentialCheck.Decode((string?)config["caBundle"])).ClientOptions(),
             };
-            using var http = NetworkConnector.Current.Client(handler, Limit);
+            using var http = Network.Current.Client(handler, Limit);
             using var response = await http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
 
             // Only 502, 503 and 504 count as a dead webhook: they come from a load balancer without a backend, not from a live webhook.

@@ -26,8 +26,8 @@ internal static class Corefile
 
         // CoreDNS routes a query to the most specific block, so an overlapping stub domain's block must also serve the cluster's zones.
         bool Overlaps(string domain) =>
-            HostNameValidator.IsWithin(clusterDomain, domain)
-            || zones[1..].Any(zone => HostNameValidator.IsWithin(domain, zone) || HostNameValidator.IsWithin(zone, domain));
+            HostNames.IsWithin(clusterDomain, domain)
+            || zones[1..].Any(zone => HostNames.IsWithin(domain, zone) || HostNames.IsWithin(zone, domain));
 
         return Block(".", [.. health, .. cluster], dns.Upstreams)
             + string.Concat(dns.StubDomains.Select(stub => Block(stub.Domain, Overlaps(stub.Domain) ? cluster : [], stub.Servers)));

@@ -65,9 +65,7 @@ internal static class DnsCapacityCheck
             return $"it is unknown whether the nodes have room for new pods: {ApiRejectionClassifier.Explain(e)}";
         }
 
-        return unplaced == 0
-            ? null
-            : $"a new pod would evict another pod: {NameListFormatter.Of(full)} (move pods away, or lower their requests)";
+        return unplaced == 0 ? null : $"a new pod would evict another pod: {NameList.Of(full)} (move pods away, or lower their requests)";
     }
 
     private static string? Authorities(JsonObject deployment) =>

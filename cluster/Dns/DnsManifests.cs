@@ -47,7 +47,7 @@ internal static class DnsManifests
         Find("ConfigMap")["data"] = files;
         CompleteService(Find("Service")["spec"]!, [.. DnsAddresses.OfService(spec).Select(address => address.ToString())]);
 
-        var image = ComponentImages.CoreDns(spec, $"v{version}");
+        var image = Images.CoreDns(spec, $"v{version}");
         var deployment = Find("Deployment")["spec"]!;
 
         // Cap the replicas at the number of usable nodes. A further pod would stay pending, and the disruption budget would block drains.
@@ -86,7 +86,7 @@ internal static class DnsManifests
         service["clusterIP"] = addresses[0];
         if (addresses.Length == 1)
             return;
-        service["clusterIPs"] = JsonNodeBuilder.Strings(addresses);
+        service["clusterIPs"] = JsonTree.Strings(addresses);
         service["ipFamilyPolicy"] = "RequireDualStack";
     }
 

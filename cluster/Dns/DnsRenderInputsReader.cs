@@ -12,7 +12,7 @@ public sealed class DnsRenderInputsReader(
     Informer<ControlPlaneNode> nodes,
     Informer<KubeNode> kubeNodes,
     RevisionStore revisions,
-    Func<ClusterKeySet?> signers
+    Func<SignerSet?> signers
 )
 {
     /// <inheritdoc cref="DnsManifests.Render"/>

@@ -70,10 +70,10 @@ public sealed partial class DrainController : ControlPlaneControllerBase
             states.Add(drain.State);
             if ((drain.State, drain.Message, drain.Pods?.Count) != (before.State, before.Message, before.Pods?.Count))
             {
-                var patched = await ControlPlaneNodeSpecPatch.SendAsync(
+                var patched = await NodePatch.SendAsync(
                     _client,
                     node,
-                    ControlPlaneNodeSpecPatch.Of("drain", drain, ApiJson.Default.NodeDrainProgress),
+                    NodePatch.Of("drain", drain, ApiJson.Default.NodeDrain),
                     cancellationToken
                 );
                 if (DrainProgress.Of(patched) is { } progress)
@@ -81,22 +81,22 @@ public sealed partial class DrainController : ControlPlaneControllerBase
             }
         }
 
-        return states.Contains(NodeDrainProgress.Evicting) ? ReconcileResult.After(WhileEvicting)
-            : states.Contains(NodeDrainProgress.Blocked) ? ReconcileResult.After(WhileBlocked)
+        return states.Contains(NodeDrain.Evicting) ? ReconcileResult.After(WhileEvicting)
+            : states.Contains(NodeDrain.Blocked) ? ReconcileResult.After(WhileBlocked)
             : ReconcileResult.Done;
     }
 
-    private async Task<NodeDrainProgress> AdvanceAsync(ControlPlaneNode node, NodeDrainProgress drain, CancellationToken cancellationToken)
+    private async Task<NodeDrain> AdvanceAsync(ControlPlaneNode node, NodeDrain drain, CancellationToken cancellationToken)
     {
         var name = node.Metadata.Name!;
         if (_caches.KubeNodes.Get(null, name) is { } kubeNode && kubeNode.Spec?.Unschedulable != true)
         {
             // Cordon again if a user has uncordoned the node. Restart the drain, because pods may have been scheduled since.
             await CordonAsync(kubeNode, drain.Reason, cancellationToken);
-            return drain with { State = NodeDrainProgress.Evicting, Pods = null };
+            return drain with { State = NodeDrain.Evicting, Pods = null };
         }
 
-        if (drain.State == NodeDrainProgress.Done)
+        if (drain.State == NodeDrain.Done)
             return drain;
 
         var remaining = new List<(Pod, string)>();

@@ -57,7 +57,7 @@ internal static class ApiEndpointProbe
                 result.Fingerprint = Convert.ToHexStringLower(SHA256.HashData(leaf.RawDataMemory.Span));
             return result.Problem is null;
         };
-        using var http = NetworkConnector.Current.Client(handler, limit);
+        using var http = Network.Current.Client(handler, limit);
         try
         {
             using var response = await http.GetAsync(

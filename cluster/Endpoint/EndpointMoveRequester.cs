@@ -14,7 +14,7 @@ namespace Cpctl.Cluster.Endpoint;
 
 /// <summary>
 /// <c>cpctl endpoint move</c>: checks an endpoint, writes it into the spec and waits for the operator's
-/// <see cref="ControlPlaneEndpointMigration"/>.
+/// <see cref="EndpointMove"/>.
 /// </summary>
 /// <param name="progress">Receives progress messages about what the move is waiting for.</param>
 public sealed class EndpointMoveRequester(IKubernetesClient api, TimeProvider time, TextWriter progress)
@@ -48,7 +48,7 @@ public sealed class EndpointMoveRequester(IKubernetesClient api, TimeProvider ti
             await RequireOwnAsync(to, isPartial, cancellationToken);
         }
 
-        var kept = ControlPlaneEndpointMigration.LostName(from, spec, nodes);
+        var kept = EndpointMove.LostName(from, spec, nodes);
         var change = $"set spec.controlPlaneEndpoint to {to}{(kept is null ? "" : $", with {kept} in spec.certSANs")}";
         if (dryRun)
             return $"would {change}; the endpoint is {from} now";
@@ -71,13 +71,13 @@ public sealed class EndpointMoveRequester(IKubernetesClient api, TimeProvider ti
         var what = $"the endpoint can't be {spec.ControlPlaneEndpoint}";
         if (ControlPlaneRules.Check(spec) is [var problem, ..])
             throw new CpctlException(ExitCode.BadInput, what, $"{problem.Path}: {problem.What}: {problem.Why}", problem.Remedy);
-        if (ControlPlaneEndpointMigration.Problem(spec, nodes) is { } why)
+        if (EndpointMove.Problem(spec, nodes) is { } why)
             throw new CpctlException(ExitCode.BadInput, what, why, "Use a virtual address, a load balancer or a name.");
     }
 
     private async Task RequireOwnAsync(string to, bool isPartial, CancellationToken cancellationToken)
     {
-        var authorities = ClusterInfoConfigMap.AuthoritiesOf(await InfoAsync(cancellationToken))
+        var authorities = ClusterInfo.AuthoritiesOf(await InfoAsync(cancellationToken))
             ?? throw new CpctlException(
                 ExitCode.Failed,
                 $"{to} can't be checked",
@@ -105,11 +105,11 @@ public sealed class EndpointMoveRequester(IKubernetesClient api, TimeProvider ti
         var present = await _objects.ControlPlaneAsync(cancellationToken);
         var fields = new JsonObject { ["controlPlaneEndpoint"] = to };
         if (kept is not null)
-            fields["certSANs"] = JsonNodeBuilder.Strings(present.Spec.CertSANs.Union([kept], StringComparer.Ordinal));
+            fields["certSANs"] = JsonTree.Strings(present.Spec.CertSANs.Union([kept], StringComparer.Ordinal));
         var metadata = new JsonObject
         {
             ["resourceVersion"] = present.Metadata.ResourceVersion,
-            ["annotations"] = new JsonObject { [ControlPlaneEndpointMigration.PartialAnnotation] = isPartial ? to : null },
+            ["annotations"] = new JsonObject { [EndpointMove.PartialAnnotation] = isPartial ? to : null },
         };
         var patch = new JsonObject { ["metadata"] = metadata, ["spec"] = fields };
         return await api.MergePatchAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, patch, cancellationToken);
@@ -141,11 +141,11 @@ public sealed class EndpointMoveRequester(IKubernetesClient api, TimeProvider ti
             return status.Conditions.FirstOrDefault(condition => condition.Type == ConditionTypes.Ready)?.Message ?? "waiting for nodes";
         }
 
-        return ClusterInfoConfigMap.ServerOf(await InfoAsync(cancellationToken)) == $"https://{to}"
+        return ClusterInfo.ServerOf(await InfoAsync(cancellationToken)) == $"https://{to}"
             ? null
             : "waiting for ConfigMap kube-public/cluster-info";
     }
 
     private Task<ConfigMap?> InfoAsync(CancellationToken cancellationToken) =>
-        api.TryGetAsync(ResourceTypes.ConfigMaps, ClusterInfoConfigMap.Namespace, ClusterInfoConfigMap.Name, cancellationToken);
+        api.TryGetAsync(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name, cancellationToken);
 }

@@ -80,7 +80,7 @@ public sealed class ClusterEventPublisher : IController
             return;
 
         Publish([EventContent.Normal(EventReasons.RevisionMade, $"created revision {number}, which changes {Changed(number)}")]);
-        if (_lastStep is RolloutStep.SetNodeTargetRevision or RolloutStep.RevisionRolloutWaiting or RolloutStep.RevisionRolloutPaused)
+        if (_lastStep is RolloutStep.SetNodeTargetRevision or RolloutStep.Wait or RolloutStep.Paused)
         {
             Publish([
                 EventContent.Normal(

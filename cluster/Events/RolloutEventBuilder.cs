@@ -11,22 +11,19 @@ internal static class RolloutEventBuilder
     /// <param name="after">The current decision.</param>
     public static IEnumerable<EventContent> Of(RolloutStep? before, RolloutStep after)
     {
-        if (before is RolloutStep.RevisionRolloutPaused && after is not RolloutStep.RevisionRolloutPaused)
+        if (before is RolloutStep.Paused && after is not RolloutStep.Paused)
             yield return EventContent.Normal(EventReasons.RolloutResumed, "the rollout is no longer paused");
 
         var progress = after switch
         {
             RolloutStep.SetNodeTargetRevision => EventContent.Normal(EventReasons.NodeTold, after.Reason),
-            RolloutStep.RevisionRolloutPaused { RehearsalReason: not null } => EventContent.Warning(EventReasons.UpgradeHeld, after.Reason),
-            RolloutStep.RevisionRolloutPaused => EventContent.Normal(EventReasons.RolloutPaused, after.Reason),
-            RolloutStep.RevisionRolloutFailed => EventContent.Warning(EventReasons.RolloutStopped, after.Reason),
-            RolloutStep.RevisionRolloutWaiting { Refusal: not DisruptionDenialReason.None } => EventContent.Normal(
-                EventReasons.GateWaits,
-                after.Reason
-            ),
+            RolloutStep.Paused { RehearsalReason: not null } => EventContent.Warning(EventReasons.UpgradeHeld, after.Reason),
+            RolloutStep.Paused => EventContent.Normal(EventReasons.RolloutPaused, after.Reason),
+            RolloutStep.Stopped => EventContent.Warning(EventReasons.RolloutStopped, after.Reason),
+            RolloutStep.Wait { Refusal: not DisruptionBlocker.None } => EventContent.Normal(EventReasons.GateWaits, after.Reason),
 
             // A newly elected operator that finds every node up to date emits no Event for a completed rollout.
-            RolloutStep.RevisionRolloutComplete when before is not (null or RolloutStep.RevisionRolloutComplete) => EventContent.Normal(
+            RolloutStep.Settled when before is not (null or RolloutStep.Settled) => EventContent.Normal(
                 EventReasons.RolloutComplete,
                 after.Reason
             ),

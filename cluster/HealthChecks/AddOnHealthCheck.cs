@@ -23,8 +23,8 @@ internal static class AddOnHealthCheck
 
     /// <summary>Finds the add-ons (kube-proxy, DNS) that the spec asks for, but whose DaemonSet or Deployment does not exist.</summary>
     /// <param name="seen">The add-ons whose workload has existed before. Only these are reported while rollouts are paused.</param>
-    public static IEnumerable<HealthCheckFinding> Missing(
-        HealthCheckClusterState cluster,
+    public static IEnumerable<TimedFinding> Missing(
+        ObservedCluster cluster,
         IReadOnlyList<ObservedAddOn> addOns,
         IReadOnlySet<string> seen
     ) =>
@@ -35,14 +35,14 @@ internal static class AddOnHealthCheck
         }
         where seen.Contains(wanted.Set) ? wanted.IsWanted != false : wanted.IsWanted == true && !cluster.IsPaused
         where cluster.Settled.Count > 0 && !addOns.Any(addOn => addOn.Set == wanted.Set)
-        select new HealthCheckFinding(
+        select new TimedFinding(
             wanted.Set,
             ConditionReasons.PodsUnavailable,
             $"the {wanted.What} does not exist (condition ManifestsApplied shows why)",
             Failing
         );
 
-    public static IEnumerable<HealthCheckFinding> Of(HealthCheckClusterState cluster, ObservedAddOn addOn)
+    public static IEnumerable<TimedFinding> Of(ObservedCluster cluster, ObservedAddOn addOn)
     {
         // Skip the check while no control-plane node is in a steady state, because the controller manager and scheduler may be down.
         if (addOn.Pods is null || cluster.Settled.Count == 0)
@@ -54,17 +54,17 @@ internal static class AddOnHealthCheck
         if (addOn.LacksPods)
         {
             var cause = addOn.Refusal is { } refusal
-                ? $"its pods are refused: {HealthCheckFinding.Quote(null, refusal.Message)} "
+                ? $"its pods are refused: {TimedFinding.Quote(null, refusal.Message)} "
                     + "(exempt kube-system from the policy, quota or webhook)"
                 : "its pods are not created (check kube-controller-manager)";
-            yield return new HealthCheckFinding(addOn.Name, ConditionReasons.PodsUnavailable, $"{counts}: {cause}", Failing);
+            yield return new TimedFinding(addOn.Name, ConditionReasons.PodsUnavailable, $"{counts}: {cause}", Failing);
         }
 
         foreach (var pod in pods.Where(pod => !ObservedAddOn.IsReady(pod) && IsExpected(pod, cluster, isNeeded: available == 0)))
         {
             var node = pod.Spec?.NodeName;
             var cause = Cause(pod, addOn.Warnings, cluster);
-            yield return new HealthCheckFinding(
+            yield return new TimedFinding(
                 $"{addOn.Name}/{node}",
                 ConditionReasons.PodsUnavailable,
                 $"{counts}: its pod {(node is null ? "has no node" : $"on {node} is not ready")}: {cause ?? "it does not start"} "
@@ -80,7 +80,7 @@ internal static class AddOnHealthCheck
     /// Whether an add-on's pod should be ready now. An unscheduled pod, or one on an unready node, is not expected to be ready, because the
     /// fault is the node's. It is expected anyway if the workload has no other pod.
     /// </summary>
-    private static bool IsExpected(Pod pod, HealthCheckClusterState cluster, bool isNeeded)
+    private static bool IsExpected(Pod pod, ObservedCluster cluster, bool isNeeded)
     {
         var node = cluster.Find(pod.Spec?.NodeName);
         if (cluster.IsAway(pod.Spec?.NodeName))
@@ -97,7 +97,7 @@ internal static class AddOnHealthCheck
     /// Whether it is normal that this pod is still starting: cpctl is changing its node, the node has just joined or booted, or the pod is
     /// new and other pods serve meanwhile, as in a rollout.
     /// </summary>
-    private static bool IsOrdinaryStart(Pod pod, HealthCheckClusterState cluster, bool isNeeded)
+    private static bool IsOrdinaryStart(Pod pod, ObservedCluster cluster, bool isNeeded)
     {
         var ready = cluster.Find(pod.Spec?.NodeName)?.Status?.Conditions.FirstOrDefault(one => one.Type == "Ready");
         return cluster.IsChanging(pod.Spec?.NodeName)
@@ -106,20 +106,20 @@ internal static class AddOnHealthCheck
     }
 
     /// <returns>Why the pod is not ready; null if it shows no fault.</returns>
-    private static string? Cause(Pod pod, IReadOnlyList<KubeEvent> warnings, HealthCheckClusterState cluster)
+    private static string? Cause(Pod pod, IReadOnlyList<KubeEvent> warnings, ObservedCluster cluster)
     {
         var status = pod.Status ?? new PodStatus();
         if (status.Conditions.FirstOrDefault(one => one is { Type: "PodScheduled", Status: ConditionStatus.False }) is { } unscheduled)
-            return HealthCheckFinding.Quote(unscheduled.Reason, unscheduled.Message);
+            return TimedFinding.Quote(unscheduled.Reason, unscheduled.Message);
         if (pod.Metadata.DeletionTimestamp is not null)
             return null;
 
         foreach (var state in status.ContainerStatuses.Select(container => container.State))
         {
             if (state?.Waiting is { Reason: not (null or "ContainerCreating" or "PodInitializing") } waiting)
-                return HealthCheckFinding.Quote(waiting.Reason, waiting.Message);
+                return TimedFinding.Quote(waiting.Reason, waiting.Message);
             if (state?.Terminated is { } ended)
-                return HealthCheckFinding.Quote($"exit code {ended.ExitCode}", ended.Message ?? ended.Reason);
+                return TimedFinding.Quote($"exit code {ended.ExitCode}", ended.Message ?? ended.Reason);
         }
 
         if (cluster.Find(pod.Spec?.NodeName) is { } node && !node.IsReady() && pod.Spec?.HostNetwork != true)
@@ -131,7 +131,7 @@ internal static class AddOnHealthCheck
                 .Where(one => one.InvolvedObject.Uid == pod.Metadata.Uid && one.Count >= RepeatedWarning)
                 .MaxBy(one => one.LastTimestamp)
                 is { } warning
-            ? HealthCheckFinding.Quote(warning.Reason, warning.Message)
+            ? TimedFinding.Quote(warning.Reason, warning.Message)
             : null;
     }
 }

@@ -16,7 +16,7 @@ internal static class ApiServerReachabilityCheck
     /// </summary>
     private static readonly TimeSpan ReportAfter = TimeSpan.FromSeconds(20);
 
-    public static IEnumerable<HealthCheckFinding> Of(HealthCheckClusterState cluster) =>
+    public static IEnumerable<TimedFinding> Of(ObservedCluster cluster) =>
         from server in cluster
             .Running(ComponentNames.ApiServer)
             .Concat(cluster.Serving.Where(node => cluster.IsChanging(node.Metadata.Name)))
@@ -29,11 +29,11 @@ internal static class ApiServerReachabilityCheck
         ).ToList()
         where failures.Count > 0
         let change = cluster.IsChanging(server.Metadata.Name) ? "the node is being changed, see `cpctl rollout status`; " : ""
-        select new HealthCheckFinding(
+        select new TimedFinding(
             $"api/{server.Metadata.Name}",
             ConditionReasons.ApiServerUnreachable,
             $"the API server of {server.Metadata.Name} ({endpoint}) can't be reached from "
-                + $"{string.Join(", ", failures.Select(failure => failure.Node))}: {HealthCheckFinding.Quote(null, failures[0].Problem)} "
+                + $"{string.Join(", ", failures.Select(failure => failure.Node))}: {TimedFinding.Quote(null, failures[0].Problem)} "
                 + $"({change}{Remedy(failures[0].Problem, server.Metadata.Name)})",
             ReportAfter + cluster.GraceOf(server.Metadata.Name)
         );

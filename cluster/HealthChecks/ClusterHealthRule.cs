@@ -92,7 +92,7 @@ public sealed class ClusterHealthRule(IKubernetesClient client, Action reapply, 
         {
             yield return (
                 NoticeReasons.WorkersSilent,
-                $"the state of {NameListFormatter.Of(silent)} is unknown: the agent there does not report "
+                $"the state of {NameList.Of(silent)} is unknown: the agent there does not report "
                     + "(if the machine is up, run `cpctl machine repair` on it)"
             );
         }
@@ -116,7 +116,7 @@ public sealed class ClusterHealthRule(IKubernetesClient client, Action reapply, 
         // Remember whether the cluster ever had a network plugin: only then is a missing plugin a fault. For a newly elected operator, a
         // status message that already reports the plugin's loss also counts as proof.
         _hadNetwork |= kubeNodes.Any(node => node.IsReady()) || reported.Contains(NodeHealthCheck.NetworkRemedy, StringComparison.Ordinal);
-        var cluster = new HealthCheckClusterState(controlPlane, nodes, kubeNodes, time.GetUtcNow())
+        var cluster = new ObservedCluster(controlPlane, nodes, kubeNodes, time.GetUtcNow())
         {
             HasNoNetworkPlugin = !_hadNetwork && KubeNode.HaveNoNetworkPlugin(kubeNodes),
         };
@@ -145,7 +145,7 @@ public sealed class ClusterHealthRule(IKubernetesClient client, Action reapply, 
         }
     }
 
-    private List<CheckFinding> Lasting(string reason) =>
+    private List<Finding> Lasting(string reason) =>
         [.. (_ofNodes.Lasting ?? []).Concat(_ofWork.Lasting ?? []).Select(timed => timed.Finding).Where(one => one.Check == reason)];
 
     /// <summary>Whether any worker is not Ready, or most workers are under resource pressure.</summary>

@@ -22,9 +22,9 @@ internal sealed class HealthCheckInputReader(IKubernetesClient client, Action re
     private int _addOns;
     private long? _longQueueAt;
 
-    public async Task<IReadOnlyList<HealthCheckFinding>> CheckAsync(HealthCheckClusterState cluster, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<TimedFinding>> CheckAsync(ObservedCluster cluster, CancellationToken cancellationToken)
     {
-        List<HealthCheckFinding> findings = [];
+        List<TimedFinding> findings = [];
         foreach (var component in StuckComponentCheck.WithLease(cluster.Spec))
         {
             var lease = await client.TryGetAsync(ResourceTypes.Leases, ObservedAddOn.Namespace, component, cancellationToken);
@@ -59,17 +59,14 @@ internal sealed class HealthCheckInputReader(IKubernetesClient client, Action re
         return policies.Items.Select(policy => $"{policy.Metadata.Namespace}/{policy.Metadata.Name}").FirstOrDefault();
     }
 
-    private async Task<IReadOnlyList<HealthCheckFinding>> CheckSchedulerAsync(
-        HealthCheckClusterState cluster,
-        CancellationToken cancellationToken
-    )
+    private async Task<IReadOnlyList<TimedFinding>> CheckSchedulerAsync(ObservedCluster cluster, CancellationToken cancellationToken)
     {
         if (_longQueueAt is { } at && time.GetElapsedTime(at) < LongListInterval)
             return [];
 
         var selection = Cached with { FieldSelector = "spec.nodeName=,spec.schedulerName=default-scheduler,status.phase=Pending" };
         var pending = (await client.ListAsync(ResourceTypes.Pods, null, selection, cancellationToken)).Items;
-        HealthCheckFinding[] findings = [.. StuckComponentCheck.OfScheduler(cluster, pending)];
+        TimedFinding[] findings = [.. StuckComponentCheck.OfScheduler(cluster, pending)];
 
         // List a long queue of pending pods less often, because many pods that fit no node may wait for a long time.
         _longQueueAt = pending.Count > ShortList && findings.Length == 0 ? time.GetTimestamp() : null;
@@ -78,7 +75,7 @@ internal sealed class HealthCheckInputReader(IKubernetesClient client, Action re
 
     private async Task<IReadOnlyList<ObservedAddOn>> ReadAsync(
         ResourceType<Workload> type,
-        HealthCheckClusterState cluster,
+        ObservedCluster cluster,
         CancellationToken cancellationToken
     )
     {
@@ -102,7 +99,7 @@ internal sealed class HealthCheckInputReader(IKubernetesClient client, Action re
     private async Task<ObservedAddOn> WithPodsAsync(
         ObservedAddOn addOn,
         int? unexplained,
-        HealthCheckClusterState cluster,
+        ObservedCluster cluster,
         CancellationToken cancellationToken
     )
     {
@@ -113,7 +110,7 @@ internal sealed class HealthCheckInputReader(IKubernetesClient client, Action re
 
         // Pods restart after a node's reboot. If pods on drained nodes account for all unavailable ones, skip listing the other pods.
         List<Pod> drained = [];
-        var nodes = cluster.KubeNodes.Where(node => unexplained > 0 && node.IsReady() && HealthCheckClusterState.IsDrained(node));
+        var nodes = cluster.KubeNodes.Where(node => unexplained > 0 && node.IsReady() && ObservedCluster.IsDrained(node));
         foreach (var node in nodes.Take(ShortList))
             drained.AddRange(await ListAsync(selection with { FieldSelector = $"spec.nodeName={node.Metadata.Name}" }));
 

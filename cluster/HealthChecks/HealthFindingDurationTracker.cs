@@ -11,15 +11,15 @@ internal sealed class HealthFindingDurationTracker(TimeProvider time)
 
     private Dictionary<string, long> _since = new(StringComparer.Ordinal);
     private long? _observed;
-    private volatile IReadOnlyList<HealthCheckFinding>? _lasting;
+    private volatile IReadOnlyList<TimedFinding>? _lasting;
 
     /// <summary>The faults that have lasted long enough to be reported; null before the first health check.</summary>
-    public IReadOnlyList<HealthCheckFinding>? Lasting => _lasting;
+    public IReadOnlyList<TimedFinding>? Lasting => _lasting;
 
     /// <param name="findings">Everything that is wrong now.</param>
     /// <param name="reported">The published status text. A newly elected operator reports the faults in it without a new wait.</param>
     /// <returns>Whether <see cref="Lasting"/> has changed.</returns>
-    public bool Observe(IEnumerable<HealthCheckFinding> findings, string reported)
+    public bool Observe(IEnumerable<TimedFinding> findings, string reported)
     {
         var now = time.GetTimestamp();
         if (_observed is { } last && time.GetElapsedTime(last, now) > MaxGap)
@@ -34,7 +34,7 @@ internal sealed class HealthFindingDurationTracker(TimeProvider time)
             StringComparer.Ordinal
         );
         _observed = now;
-        HealthCheckFinding[] lasting =
+        TimedFinding[] lasting =
         [
             .. current.Where(timed =>
                 known.Contains(timed.Key)

@@ -19,25 +19,25 @@ internal static class NodeHealthCheck
     /// <summary>How long a new Node may take to fetch and start its network plugin.</summary>
     private static readonly TimeSpan NetworkStart = TimeSpan.FromMinutes(5);
 
-    public static IEnumerable<HealthCheckFinding> Of(HealthCheckClusterState cluster)
+    public static IEnumerable<TimedFinding> Of(ObservedCluster cluster)
     {
         var controlPlane = cluster.Serving.Select(node => cluster.Find(node.Metadata.Name)).OfType<KubeNode>();
         return
         [
-            .. controlPlane.Select(node => Of(node, ConditionReasons.NodeNotReady, cluster)).OfType<HealthCheckFinding>(),
+            .. controlPlane.Select(node => Of(node, ConditionReasons.NodeNotReady, cluster)).OfType<TimedFinding>(),
             .. ChangedKubelets(cluster),
             .. SilentWorkers(cluster),
-            .. cluster.Workers.Select(node => Of(node, ConditionReasons.WorkersNotReady, cluster)).OfType<HealthCheckFinding>(),
+            .. cluster.Workers.Select(node => Of(node, ConditionReasons.WorkersNotReady, cluster)).OfType<TimedFinding>(),
         ];
     }
 
     /// <summary>Finds workers without a heartbeat. This is reported instead of the Node's NotReady, which comes later.</summary>
-    private static IEnumerable<HealthCheckFinding> SilentWorkers(HealthCheckClusterState cluster) =>
+    private static IEnumerable<TimedFinding> SilentWorkers(ObservedCluster cluster) =>
         from name in cluster.Workers.Select(node => node.Metadata.Name!).Intersect(cluster.SilentWorkers, StringComparer.Ordinal)
         let otherwise = cluster.HasNotReturned(cluster.Find(name)!)
             ? $"cpctl drained it for a change; if it is lost, run `cpctl node remove {name}`"
             : $"if it is off on purpose, run `kubectl cordon {name}`"
-        select new HealthCheckFinding(
+        select new TimedFinding(
             $"node/{name}",
             ConditionReasons.WorkersSilent,
             $"the agent of worker {name} does not report (start the machine, or run `cpctl machine repair` on it; {otherwise})",
@@ -45,22 +45,22 @@ internal static class NodeHealthCheck
         );
 
     /// <summary>Finds kubelets that fail while cpctl changes their node. A misconfigured Node can be Ready but start no pods.</summary>
-    private static IEnumerable<HealthCheckFinding> ChangedKubelets(HealthCheckClusterState cluster) =>
+    private static IEnumerable<TimedFinding> ChangedKubelets(ObservedCluster cluster) =>
         from node in cluster.Serving
         let name = node.Metadata.Name
         where cluster.IsChanging(name)
         from kubelet in node.Status!.Components
         where kubelet is { Name: ComponentNames.Kubelet, Ready: false }
-        select new HealthCheckFinding(
+        select new TimedFinding(
             $"node/{name}",
             ConditionReasons.NodeNotReady,
-            $"the kubelet of {name} is not ready while the node is being changed: {HealthCheckFinding.Quote(null, kubelet.Message)} "
+            $"the kubelet of {name} is not ready while the node is being changed: {TimedFinding.Quote(null, kubelet.Message)} "
                 + "(see `cpctl rollout status`, and correct spec.kubelet if it is the cause)",
             KubeletTrial
         );
 
     /// <summary>Reports a Node's bad condition. Pressure on a Ready Node is only a warning: evictions usually relieve it.</summary>
-    private static HealthCheckFinding? Of(KubeNode node, string reason, HealthCheckClusterState cluster)
+    private static TimedFinding? Of(KubeNode node, string reason, ObservedCluster cluster)
     {
         var name = node.Metadata.Name;
         var awaitsNetwork = cluster.HasNoNetworkPlugin || cluster.Now - node.Metadata.CreationTimestamp < NetworkStart;
@@ -75,13 +75,13 @@ internal static class NodeHealthCheck
         );
         return condition is null
             ? null
-            : new HealthCheckFinding(
+            : new TimedFinding(
                 $"node/{name}",
                 reason,
                 $"Node {name} {(condition.Type == "Ready" ? "is not Ready" : $"has the condition {condition.Type}")}: "
-                    + $"{HealthCheckFinding.Quote(condition.Reason, condition.Message)} ({Remedy(node, condition)})",
+                    + $"{TimedFinding.Quote(condition.Reason, condition.Message)} ({Remedy(node, condition)})",
                 ReportAfter + cluster.GraceOf(name),
-                node.IsReady() && condition.Type != "NetworkUnavailable" ? FindingSeverity.Warning : FindingSeverity.Error
+                node.IsReady() && condition.Type != "NetworkUnavailable" ? Severity.Warning : Severity.Error
             );
     }
 

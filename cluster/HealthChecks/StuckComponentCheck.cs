@@ -42,7 +42,7 @@ internal static class StuckComponentCheck
     }
 
     /// <param name="lease">The component's Lease; null if it does not exist.</param>
-    public static IEnumerable<HealthCheckFinding> OfLease(HealthCheckClusterState cluster, string component, Lease? lease)
+    public static IEnumerable<TimedFinding> OfLease(ObservedCluster cluster, string component, Lease? lease)
     {
         var renewed = lease?.Spec?.RenewTime;
         var duration = lease?.Spec?.LeaseDurationSeconds is { } seconds
@@ -57,7 +57,7 @@ internal static class StuckComponentCheck
     /// before the finding is old enough to be reported, however long the queue is.
     /// </summary>
     /// <param name="pending">The default scheduler's pods that have no node.</param>
-    public static IEnumerable<HealthCheckFinding> OfScheduler(HealthCheckClusterState cluster, IEnumerable<Pod> pending) =>
+    public static IEnumerable<TimedFinding> OfScheduler(ObservedCluster cluster, IEnumerable<Pod> pending) =>
         pending
             .Where(AwaitsDecision)
             .OrderByDescending(pod => pod.Spec?.Priority ?? 0)
@@ -75,7 +75,7 @@ internal static class StuckComponentCheck
             );
 
     /// <param name="workload">A workload whose latest generation the controller manager has not observed.</param>
-    public static IEnumerable<HealthCheckFinding> OfControllers(HealthCheckClusterState cluster, string kind, Workload workload)
+    public static IEnumerable<TimedFinding> OfControllers(ObservedCluster cluster, string kind, Workload workload)
     {
         var name = $"{kind} {workload.Metadata.Namespace}/{workload.Metadata.Name}";
         var key = $"{name}/{workload.Status.ObservedGeneration}";
@@ -98,19 +98,13 @@ internal static class StuckComponentCheck
         && (spec.Volumes ?? []).All(volume => volume is { PersistentVolumeClaim: null, Ephemeral: null })
         && pod.Status?.Conditions.Any(condition => condition.Type == "PodScheduled") != true;
 
-    private static IEnumerable<HealthCheckFinding> Stalled(
-        HealthCheckClusterState cluster,
-        string component,
-        string key,
-        string what,
-        TimeSpan after
-    )
+    private static IEnumerable<TimedFinding> Stalled(ObservedCluster cluster, string component, string key, string what, TimeSpan after)
     {
         var nodes = string.Join(", ", cluster.Running(component).Select(node => node.Metadata.Name));
         if (nodes.Length == 0)
             yield break;
 
-        yield return new HealthCheckFinding(
+        yield return new TimedFinding(
             $"{component}/{key}",
             ConditionReasons.ComponentStalled,
             $"{component} answers on {nodes}, but {what} (its log shows why; `cpctl node restart` restarts it)",

@@ -24,8 +24,8 @@ public sealed class HistoryController : ControlPlaneControllerBase
         : base(Declaration.Name, controlPlanes, Debounce, time, logger)
     {
         (_client, _nodes) = (client, nodes);
-        Follow(controlPlanes, change => Differs(change, RunningOperationFinder.Of));
-        Follow(nodes, change => Differs(change, RunningOperationFinder.Of));
+        Follow(controlPlanes, change => Differs(change, CurrentActivities.Of));
+        Follow(nodes, change => Differs(change, CurrentActivities.Of));
     }
 
     public static ControllerAccessDeclaration Declaration { get; } =
@@ -45,10 +45,7 @@ public sealed class HistoryController : ControlPlaneControllerBase
 
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
-        var (now, current) = (
-            Time.GetUtcNow(),
-            RunningOperationFinder.Of(controlPlane).Concat(_nodes.List().SelectMany(RunningOperationFinder.Of))
-        );
+        var (now, current) = (Time.GetUtcNow(), CurrentActivities.Of(controlPlane).Concat(_nodes.List().SelectMany(CurrentActivities.Of)));
         var map = await _client.TryGetAsync(
             ResourceTypes.ConfigMaps,
             WellKnownNames.SystemNamespace,
@@ -69,7 +66,7 @@ public sealed class HistoryController : ControlPlaneControllerBase
         return ReconcileResult.Done;
     }
 
-    private static bool Differs<T>(InformerChange<T> change, Func<T, IEnumerable<OperationHistoryEntry>> activities)
+    private static bool Differs<T>(InformerChange<T> change, Func<T, IEnumerable<HistoryEntry>> activities)
         where T : class, IKubeObject =>
         !activities(change.Object)
             .SequenceEqual(change is { Type: WatchEventType.Modified, Previous: { } before } ? activities(before) : []);

@@ -20,7 +20,7 @@ public static class OperationHistory
     private const int KeptActivities = 300;
 
     /// <summary>The activities, oldest first; none if the content is missing or damaged; null if a later release has written it.</summary>
-    public static IReadOnlyList<OperationHistoryEntry>? Read(ConfigMap? map)
+    public static IReadOnlyList<HistoryEntry>? Read(ConfigMap? map)
     {
         if (map?.Data?.GetValueOrDefault(Key) is not { } content)
             return [];
@@ -38,15 +38,11 @@ public static class OperationHistory
         }
     }
 
-    internal static string Write(IReadOnlyList<OperationHistoryEntry> activities) =>
+    internal static string Write(IReadOnlyList<HistoryEntry> activities) =>
         JsonSerializer.Serialize(new StoredOperationHistory(FormatVersion, activities), HistoryJson.Default.StoredOperationHistory);
 
     /// <summary>Ends the activities that are over, adds those that have begun, and forgets the oldest operations.</summary>
-    internal static List<OperationHistoryEntry> Next(
-        IReadOnlyList<OperationHistoryEntry> before,
-        IEnumerable<OperationHistoryEntry> current,
-        DateTimeOffset now
-    )
+    internal static List<HistoryEntry> Next(IReadOnlyList<HistoryEntry> before, IEnumerable<HistoryEntry> current, DateTimeOffset now)
     {
         var (at, seen) = (Rfc3339.WholeSecond(now), current.ToList());
         var failed = seen.FindAll(one => one.Failed);

@@ -1,6 +1,6 @@
 namespace Cpctl.Cluster.History;
 
-/// <summary>The values of <see cref="OperationHistoryEntry.Kind"/>.</summary>
+/// <summary>The values of <see cref="HistoryEntry.Kind"/>.</summary>
 internal static class OperationHistoryKinds
 {
     public const string Rollout = "rollout";

@@ -21,12 +21,12 @@ internal static class KubeProxyConfigRenderer
     public static JsonObject Files(ControlPlaneSpec spec, KubeProxyRenderInputs facts, ReleaseVersion version) =>
         new()
         {
-            [ConfigFile] = YamlJsonConverter.Write(
-                JsonNodeBuilder.Canonical(
-                    ComponentConfigVersionFilter.ForRelease(JsonNodeBuilder.Merge(Own(spec, version), spec.KubeProxy.Config), version)
+            [ConfigFile] = Yaml.Write(
+                JsonTree.Canonical(
+                    ComponentConfigVersionFilter.ForRelease(JsonTree.Merge(Own(spec, version), spec.KubeProxy.Config), version)
                 )
             ),
-            [KubeconfigFile] = YamlJsonConverter.Write(Kubeconfig(facts)),
+            [KubeconfigFile] = Yaml.Write(Kubeconfig(facts)),
         };
 
     private static JsonObject Own(ControlPlaneSpec spec, ReleaseVersion version)
@@ -38,9 +38,7 @@ internal static class KubeProxyConfigRenderer
             ["kind"] = "KubeProxyConfiguration",
 
             // Match the pod subnet's IP family: the bind address also selects the address family of the health and metrics endpoints.
-            ["bindAddress"] = SubnetListParser.Primary(spec.Networking.PodSubnet).Contains(':', StringComparison.Ordinal)
-                ? "::"
-                : "0.0.0.0",
+            ["bindAddress"] = Subnets.Primary(spec.Networking.PodSubnet).Contains(':', StringComparison.Ordinal) ? "::" : "0.0.0.0",
             ["clientConnection"] = new JsonObject { ["kubeconfig"] = $"{Directory}/{KubeconfigFile}" },
             ["clusterCIDR"] = spec.Networking.PodSubnet,
             ["mode"] = JsonSerializer.SerializeToNode(mode, ApiJson.Default.KubeProxyMode),

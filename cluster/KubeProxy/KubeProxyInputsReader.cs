@@ -21,7 +21,7 @@ public sealed class KubeProxyInputsReader
     private readonly Informer<KubeNode> _kubeNodes;
     private readonly RevisionStore _revisions;
     private readonly ClusterRenderInputs _cluster;
-    private readonly Func<ClusterKeySet?> _signers;
+    private readonly Func<SignerSet?> _signers;
     private readonly ConcurrentDictionary<string, LocalApiEndpointOutage> _lost = new(StringComparer.Ordinal);
 
     /// <param name="client">Fetches the running kube-proxy DaemonSet.</param>
@@ -37,7 +37,7 @@ public sealed class KubeProxyInputsReader
         Informer<KubeNode> kubeNodes,
         RevisionStore revisions,
         ClusterRenderInputs cluster,
-        Func<ClusterKeySet?> signers
+        Func<SignerSet?> signers
     )
     {
         (_client, _nodes, _kubeNodes, _revisions, _cluster, _signers) = (client, nodes, kubeNodes, revisions, cluster, signers);
@@ -70,7 +70,7 @@ public sealed class KubeProxyInputsReader
     /// may not be reachable yet.
     /// </summary>
     private string SharedEndpoint() =>
-        (_revisions.Latest() is { } latest ? AgentAppliedSettings.Of(latest).ControlPlaneEndpoint : null) ?? _cluster.ControlPlaneEndpoint;
+        (_revisions.Latest() is { } latest ? NodeSettings.Of(latest).ControlPlaneEndpoint : null) ?? _cluster.ControlPlaneEndpoint;
 
     /// <summary>
     /// Tracks how long each node has lacked its local endpoint (the agent's loopback proxy for the API). Runs on standby operators too, so

@@ -41,9 +41,7 @@ internal static class KubeProxyManifests
         if (spec.KubeProxy.Enabled != true)
             return new ManifestSet(Name, []);
 
-        return KubeProxyVersionSelector.Choose(spec.Version, facts) is { } version
-            ? new ManifestSet(Name, Objects(spec, facts, version))
-            : null;
+        return KubeProxyVersion.Choose(spec.Version, facts) is { } version ? new ManifestSet(Name, Objects(spec, facts, version)) : null;
     }
 
     private static IReadOnlyList<JsonObject> Objects(ControlPlaneSpec spec, KubeProxyRenderInputs facts, string version)
@@ -92,5 +90,5 @@ internal static class KubeProxyManifests
     private static string Image(ControlPlaneSpec spec, KubeProxyRenderInputs facts, string version) =>
         (version != spec.Version || spec.TrialVersion() is not null) && version == facts.Running && facts.RunningImage is { } running
             ? running
-            : ComponentImages.KubeProxy(spec, version);
+            : Images.KubeProxy(spec, version);
 }

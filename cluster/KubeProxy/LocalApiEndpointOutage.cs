@@ -18,7 +18,7 @@ internal sealed record LocalApiEndpointOutage(DateTimeOffset Since, DateTimeOffs
     public static readonly TimeSpan Limit = TimeSpan.FromMinutes(3);
 
     /// <param name="before">The node's outage so far; null if its local endpoint was working.</param>
-    /// <param name="node">The node, with its heartbeat converted to this process's clock by <see cref="NodeClockOffsetTracker"/>.</param>
+    /// <param name="node">The node, with its heartbeat converted to this process's clock by <see cref="NodeClocks"/>.</param>
     /// <returns>The updated outage; null if the node's local endpoint works, or the node is leaving, or has never reported.</returns>
     public static LocalApiEndpointOutage? Next(LocalApiEndpointOutage? before, ControlPlaneNode node) =>
         !AgentCapabilities.LacksLocalEndpoint(node) || node.Status?.LastHeartbeat is not { } heartbeat ? null

@@ -37,7 +37,7 @@ public sealed class ApiAddressAnnouncer(Func<IEnumerable<ControlPlaneNode>> node
         {
             try
             {
-                await NetworkConnector.Current.AnnounceAsync(new IPEndPoint(IPAddress.Parse(worker.Spec.Ip), port), cancellationToken);
+                await Network.Current.AnnounceAsync(new IPEndPoint(IPAddress.Parse(worker.Spec.Ip), port), cancellationToken);
             }
             catch (Exception e) when (e is SocketException or FormatException)
             {

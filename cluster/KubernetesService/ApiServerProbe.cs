@@ -60,7 +60,7 @@ public sealed class ApiServerProbe : IDisposable
         using var deadline = new TimeoutToken(_timeout, cancellationToken);
         try
         {
-            await NetworkConnector.Current.ProbeAsync("127.0.0.1", ComponentPorts.ApiServer, tls: null, deadline.Token);
+            await Network.Current.ProbeAsync("127.0.0.1", ComponentPorts.ApiServer, tls: null, deadline.Token);
             return true;
         }
         catch (Exception e) when (e is SocketException or OperationCanceledException && !cancellationToken.IsCancellationRequested)
@@ -90,7 +90,7 @@ public sealed class ApiServerProbe : IDisposable
     }
 
     private HttpClient Client(TimeSpan connectionLifetime) =>
-        NetworkConnector.Current.Client(
+        Network.Current.Client(
             new SocketsHttpHandler
             {
                 UseProxy = false,

@@ -56,7 +56,7 @@ internal static class KubernetesEndpointsRenderer
             ["endpoints"] = new JsonArray([
                 .. addresses.Select(address => new JsonObject
                 {
-                    ["addresses"] = JsonNodeBuilder.Strings([address]),
+                    ["addresses"] = JsonTree.Strings([address]),
                     ["conditions"] = new JsonObject { ["ready"] = true },
                 }),
             ]),

@@ -27,21 +27,21 @@ internal static class BuiltInManifestSets
     /// </summary>
     public static IReadOnlyList<string> ApiServerVersions(
         ControlPlaneSpec spec,
-        ClusterKeySet? signers,
+        SignerSet? signers,
         RevisionStore revisions,
         IReadOnlyList<ControlPlaneNode> nodes
     ) =>
         signers is null || ControlPlaneRules.Check(spec).Count > 0
             ? []
-            : [.. revisions.Running(nodes).Select(revision => AgentAppliedSettings.Of(revision).Version)];
+            : [.. revisions.Running(nodes).Select(revision => NodeSettings.Of(revision).Version)];
 
     /// <summary>
     /// The CA certificates that an add-on trusts, as PEM. After a rotation of the service-account key, a comment line in the PEM names the
     /// oldest key that API servers accept. When that key is dropped, the changed text restarts the add-on's pods with new tokens. Otherwise
     /// their old tokens would be refused until the kubelet renews them.
     /// </summary>
-    public static string Authorities(ClusterKeySet? signers, RevisionStore revisions) =>
-        revisions.Latest() is { } latest && RevisionKeyFingerprints.Of(latest)?.KeyRing(RotationTargetNames.ServiceAccount) is { } tokens
+    public static string Authorities(SignerSet? signers, RevisionStore revisions) =>
+        revisions.Latest() is { } latest && RevisionKeys.Of(latest)?.KeyRing(RotationName.ServiceAccount) is { } tokens
             ? $"{signers?.Cluster.Bundle}\n# Service-account key: {tokens.Retired ?? tokens.Active}\n"
             : signers?.Cluster.Bundle ?? "";
 

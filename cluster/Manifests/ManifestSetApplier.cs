@@ -175,7 +175,7 @@ internal sealed class ManifestSetApplier(IKubernetesClient client, IDynamicClien
                 return await admin.ApplyAsync(path, obj, ManifestApplyPreparer.FieldManager, force: true, cancellationToken);
 
             // Tolerate the conflict if a recovery has made this webhook or policy binding fail open. The operator reverts that later.
-            if (stored?["metadata"]?["labels"]?[AdmissionFailOpenPatches.Key] is not null)
+            if (stored?["metadata"]?["labels"]?[AdmissionRelaxPatches.Key] is not null)
                 return stored;
             throw;
         }

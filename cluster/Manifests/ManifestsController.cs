@@ -55,7 +55,7 @@ public sealed partial class ManifestsController : ControlPlaneControllerBase
                 change.Previous is not { } previous
                     || previous.Metadata.Generation != change.Object.Metadata.Generation
                     || BuiltInManifestSets.IsEjecting(previous) != BuiltInManifestSets.IsEjecting(change.Object)
-                    || BatchRolloutPauseRule.OfSpec(previous)?.Reason != BatchRolloutPauseRule.OfSpec(change.Object)?.Reason
+                    || BatchRolloutHold.OfSpec(previous)?.Reason != BatchRolloutHold.OfSpec(change.Object)?.Reason
             )
         );
         Follow(caches.Nodes, BuiltInManifestSets.DependOn);

@@ -17,7 +17,7 @@ internal static class ManifestsRollout
     public static BatchRolloutStep? Hold(ControlPlane cluster, ManifestInventory inventory) =>
         cluster.Metadata.Generation == 1 && inventory.Objects.All(one => BuiltInManifestSets.Contains(one.Set))
             ? null
-            : BatchRolloutPauseRule.OfSpec(cluster);
+            : BatchRolloutHold.OfSpec(cluster);
 
     /// <summary>
     /// The entry in status.rollouts for the user's manifests, which counts objects instead of nodes; empty if there are no manifests.
@@ -28,10 +28,10 @@ internal static class ManifestsRollout
         var ((applied, problems), held) = (report?.OfUser ?? (0, []), report?.Held ?? []);
         var step =
             report is null ? new BatchRolloutStep.RolloutWaiting("the operator has not applied them yet")
-            : held.Count > 0 && BatchRolloutPauseRule.OfSpec(cluster) is { } hold
+            : held.Count > 0 && BatchRolloutHold.OfSpec(cluster) is { } hold
                 ? hold with
                 {
-                    Reason = $"{hold.Reason}; {NameListFormatter.Of(held)} would change next",
+                    Reason = $"{hold.Reason}; {NameList.Of(held)} would change next",
                 }
             : problems.Count > 0 ? (BatchRolloutStep)new BatchRolloutStep.RolloutFailed(problems[0])
             : new BatchRolloutStep.RolloutComplete { Reason = "every object is applied" };

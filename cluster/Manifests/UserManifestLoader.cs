@@ -15,7 +15,7 @@ internal static class UserManifestLoader
     {
         var sets = new List<LoadedManifestSet>();
         foreach (var entry in spec.Manifests)
-            sets.Add(Read(entry, await ManifestConfigMapStore.ReadAsync(client, entry.ConfigMap, cancellationToken)));
+            sets.Add(Read(entry, await ManifestStorage.ReadAsync(client, entry.ConfigMap, cancellationToken)));
         return sets;
     }
 
@@ -33,13 +33,8 @@ internal static class UserManifestLoader
         var where = $"ConfigMap {WellKnownNames.SystemNamespace}/{entry.ConfigMap}";
         if (map is null)
             return Unreadable(entry, $"{where} does not exist; create it, or remove the set from spec.manifests");
-        if (map.Data?.Values.Contains(ManifestConfigMapStore.Placeholder, StringComparer.Ordinal) == true)
-        {
-            return Unreadable(
-                entry,
-                $"Secret {ManifestConfigMapStore.SecretOf(entry.ConfigMap)} lacks a file of {where}; run `cpctl apply`"
-            );
-        }
+        if (map.Data?.Values.Contains(ManifestStorage.Placeholder, StringComparer.Ordinal) == true)
+            return Unreadable(entry, $"Secret {ManifestStorage.SecretOf(entry.ConfigMap)} lacks a file of {where}; run `cpctl apply`");
         try
         {
             // `kubectl create configmap --from-file` puts a file that is not UTF-8, as PowerShell writes them, into binaryData.

@@ -100,7 +100,7 @@ public sealed class ClusterMetrics
         Meter meter,
         Informer<ControlPlane> controlPlanes,
         Informer<ControlPlaneNode> nodes,
-        NodeClockOffsetTracker clocks,
+        NodeClocks clocks,
         RevisionStore revisions,
         Func<bool> leads
     )

@@ -43,7 +43,7 @@ public sealed class RolloutMetrics
     private readonly RolloutTimer _clock;
     private readonly Histogram<double> _duration;
     private readonly Counter<double> _refusals;
-    private DisruptionDenialReason _refusing;
+    private DisruptionBlocker _refusing;
 
     public RolloutMetrics(Meter meter, RolloutDecisionStore progress, Func<bool> leads, TimeProvider time)
     {
@@ -65,12 +65,12 @@ public sealed class RolloutMetrics
     internal static string? PhaseOf(RolloutStep? step) =>
         step switch
         {
-            RolloutStep.RevisionRolloutComplete => "settled",
+            RolloutStep.Settled => "settled",
             RolloutStep.SetNodeTargetRevision => "moving",
-            RolloutStep.RevisionRolloutWaiting { Refusal: not DisruptionDenialReason.None } => "gated",
-            RolloutStep.RevisionRolloutWaiting => "waiting",
-            RolloutStep.RevisionRolloutPaused => "paused",
-            RolloutStep.RevisionRolloutFailed => "stopped",
+            RolloutStep.Wait { Refusal: not DisruptionBlocker.None } => "gated",
+            RolloutStep.Wait => "waiting",
+            RolloutStep.Paused => "paused",
+            RolloutStep.Stopped => "stopped",
             _ => null,
         };
 
@@ -88,8 +88,8 @@ public sealed class RolloutMetrics
         if (_clock.Decided(step) is { } ended)
             _duration.Record(ended.Took.TotalSeconds, Duration.Tags(ended.Result));
 
-        var rule = step is RolloutStep.RevisionRolloutWaiting wait ? wait.Refusal : DisruptionDenialReason.None;
-        if (rule != _refusing && rule != DisruptionDenialReason.None)
+        var rule = step is RolloutStep.Wait wait ? wait.Refusal : DisruptionBlocker.None;
+        if (rule != _refusing && rule != DisruptionBlocker.None)
             _refusals.Add(1, Refusals.Tags($"{rule}"));
 
         _refusing = rule;

@@ -24,7 +24,7 @@ internal sealed class RolloutTimer(TimeProvider time)
     {
         lock (_gate)
         {
-            if (step is not (RolloutStep.RevisionRolloutComplete or RolloutStep.RevisionRolloutFailed))
+            if (step is not (RolloutStep.Settled or RolloutStep.Stopped))
             {
                 _started ??= time.GetUtcNow();
                 return null;
@@ -34,7 +34,7 @@ internal sealed class RolloutTimer(TimeProvider time)
                 return null;
 
             _started = null;
-            return (time.GetUtcNow() - since, step is RolloutStep.RevisionRolloutComplete ? "complete" : "stopped");
+            return (time.GetUtcNow() - since, step is RolloutStep.Settled ? "complete" : "stopped");
         }
     }
 

@@ -10,7 +10,7 @@ namespace Cpctl.Cluster.Nodes;
 /// Shuts a possibly compromised node out of the cluster. It first records the node's identity and the keys to rotate, then revokes the
 /// node's access to the cluster's CA and signing keys, and deletes the bootstrap tokens.
 /// </summary>
-internal sealed class CompromisedNodeEvictor(IKubernetesClient client, Func<ClusterKeySet> signers, TimeProvider time)
+internal sealed class CompromisedNodeEvictor(IKubernetesClient client, Func<SignerSet> signers, TimeProvider time)
 {
     private readonly BootstrapTokenStore _tokens = new(client, time);
 
@@ -22,9 +22,7 @@ internal sealed class CompromisedNodeEvictor(IKubernetesClient client, Func<Clus
     public async Task<bool> RecordAsync(ControlPlaneNode node, CancellationToken cancellationToken)
     {
         var name = node.Metadata.Name!;
-        var known = (await new EvictedNodeStore(client).ListAsync(cancellationToken)).FirstOrDefault(other =>
-            other.Uid == node.Metadata.Uid
-        );
+        var known = (await new EvictedNodes(client).ListAsync(cancellationToken)).FirstOrDefault(other => other.Uid == node.Metadata.Uid);
         var evicted = known
             ?? new EvictedNode
             {
@@ -40,7 +38,7 @@ internal sealed class CompromisedNodeEvictor(IKubernetesClient client, Func<Clus
                 Unrotated = PostEvictionRotations.Of(node),
             };
         if (known is null)
-            await new EvictedNodeStore(client).PutAsync(evicted, cancellationToken);
+            await new EvictedNodes(client).PutAsync(evicted, cancellationToken);
 
         var sealedSigners = new SignersSecretStore(client);
         await sealedSigners.RemoveAsync(name, signers(), cancellationToken);
@@ -51,7 +49,7 @@ internal sealed class CompromisedNodeEvictor(IKubernetesClient client, Func<Clus
                 Generation = evicted.Generation ?? await sealedSigners.GenerationAsync(cancellationToken) ?? signers().Generation,
                 Tokens = evicted.Tokens ?? [.. (await _tokens.ListAsync(cancellationToken)).Select(token => token.Id)],
             };
-            await new EvictedNodeStore(client).PutAsync(evicted, cancellationToken);
+            await new EvictedNodes(client).PutAsync(evicted, cancellationToken);
         }
 
         foreach (var token in evicted.Tokens)
@@ -61,5 +59,5 @@ internal sealed class CompromisedNodeEvictor(IKubernetesClient client, Func<Clus
     }
 
     public async Task<bool> IsEvictedAsync(string name, CancellationToken cancellationToken) =>
-        (await new EvictedNodeStore(client).ListAsync(cancellationToken)).Any(node => node.Name == name);
+        (await new EvictedNodes(client).ListAsync(cancellationToken)).Any(node => node.Name == name);
 }

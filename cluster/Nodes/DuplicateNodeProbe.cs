@@ -47,7 +47,7 @@ public sealed class DuplicateNodeProbe(IReadOnlyList<(int Port, string Authority
         {
             var options = TrustAnchors.FromPem(await File.ReadAllTextAsync(authorityFile, cancellationToken)).ClientOptions();
             options.TargetHost = node;
-            var local = await NetworkConnector.Current.ProbeAsync(server.Address.ToString(), server.Port, options, limit.Token);
+            var local = await Network.Current.ProbeAsync(server.Address.ToString(), server.Port, options, limit.Token);
 
             // The connection may lead to this machine itself, because an unplugged interface keeps its address. That is no duplicate.
             return !local.Equals(server.Address);

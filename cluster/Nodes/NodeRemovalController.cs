@@ -30,7 +30,7 @@ public sealed partial class NodeRemovalController : KeyedController<string>
     private readonly EventRecorder _events;
     private readonly NodeRemovalCaches _caches;
     private readonly ObserveEtcd _observe;
-    private readonly Func<ClusterKeySet> _signers;
+    private readonly Func<SignerSet> _signers;
     private readonly CompromisedNodeEvictor _eviction;
 
     public NodeRemovalController(
@@ -38,7 +38,7 @@ public sealed partial class NodeRemovalController : KeyedController<string>
         EventRecorder events,
         NodeRemovalCaches caches,
         ObserveEtcd observe,
-        Func<ClusterKeySet> signers,
+        Func<SignerSet> signers,
         TimeProvider time,
         ILogger<NodeRemovalController> logger
     )
@@ -102,17 +102,12 @@ public sealed partial class NodeRemovalController : KeyedController<string>
         if (_caches.Nodes.Get(null, name) is { Spec.Role: NodeRoles.Worker } worker)
             return await ForgetWorkerAsync(worker, name, cancellationToken);
 
-        if (
-            _caches.Nodes.Get(null, name) is not { } node
-            || !NodeRemovalPlanner.Concerns(node, _caches.KubeNodes.Get(null, name) is not null)
-        )
-        {
+        if (_caches.Nodes.Get(null, name) is not { } node || !NodeRemovalPlan.Concerns(node, _caches.KubeNodes.Get(null, name) is not null))
             return ReconcileResult.Done;
-        }
 
         var all = _caches.Nodes.List();
         var view = await _observe(KnownEtcdEndpoints.Of(all, _caches.ControlPlanes.Get(null, ControlPlane.OnlyName)), cancellationToken);
-        switch (NodeRemovalPlanner.Next(node, _caches.KubeNodes.Get(null, name) is not null, all, view, Time.GetUtcNow()))
+        switch (NodeRemovalPlan.Next(node, _caches.KubeNodes.Get(null, name) is not null, all, view, Time.GetUtcNow()))
         {
             case NodeRemovalStep.MarkNodeLeaving leave:
                 await PatchSpecAsync(name, new JsonObject { ["leave"] = true }, cancellationToken);
@@ -201,7 +196,7 @@ public sealed partial class NodeRemovalController : KeyedController<string>
                 ["targetRevision"] = 0,
             },
         };
-        await ControlPlaneNodeSpecPatch.SendAsync(_client, node, patch, cancellationToken);
+        await NodePatch.SendAsync(_client, node, patch, cancellationToken);
     }
 
     /// <summary>Deletes the node's objects, the ControlPlaneNode last: while that exists, an interrupted removal is resumed.</summary>

@@ -20,12 +20,12 @@ namespace Cpctl.Cluster.OwnObjects;
 /// </summary>
 public sealed class ApiObjectsFromDiskRestorer(NodePaths paths, NodeIdentity node)
 {
-    private readonly LocalClusterKeySetCache _signers = new(paths);
+    private readonly LocalSignerSetCache _signers = new(paths);
 
     public string NodeName => node.Name;
 
     /// <exception cref="InvalidOperationException">The node has no CA and signing keys on its disk.</exception>
-    public ClusterKeySet Signers => _signers.Required();
+    public SignerSet Signers => _signers.Required();
 
     /// <summary>
     /// Runs work with a short-lived administrator certificate, for tasks that must succeed even if the cluster's RBAC is broken.
@@ -68,8 +68,7 @@ public sealed class ApiObjectsFromDiskRestorer(NodePaths paths, NodeIdentity nod
     )
     {
         if (
-            await client.TryGetAsync(ResourceTypes.ConfigMaps, ClusterInfoConfigMap.Namespace, ClusterInfoConfigMap.Name, cancellationToken)
-            is not { } stored
+            await client.TryGetAsync(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name, cancellationToken) is not { } stored
         )
         {
             return null;
@@ -78,16 +77,11 @@ public sealed class ApiObjectsFromDiskRestorer(NodePaths paths, NodeIdentity nod
 
         // Use this node's CAs only if they are the newest: around a rotation, cluster-info may list CAs that the node still lacks.
         var isNewest = controlPlane.Status is { Rotation: null } status && signers.Generation == (status.Keys?.Generation ?? 0);
-        return ClusterInfoConfigMap.Repair(stored, Info(controlPlane, signers), isNewest);
+        return ClusterInfo.Repair(stored, Info(controlPlane, signers), isNewest);
     }
 
-    private JsonObject Info(ControlPlane controlPlane, ClusterKeySet signers) =>
-        ClusterInfoConfigMap.Of(
-            controlPlane.Spec.ClusterName,
-            controlPlane.Endpoint ?? node.Endpoint,
-            signers.Cluster.Bundle,
-            signers.ClusterId
-        );
+    private JsonObject Info(ControlPlane controlPlane, SignerSet signers) =>
+        ClusterInfo.Of(controlPlane.Spec.ClusterName, controlPlane.Endpoint ?? node.Endpoint, signers.Cluster.Bundle, signers.ClusterId);
 
     /// <summary>
     /// Stores a copy of the cluster's CA and signing keys, encrypted for this node, in their Secret if that copy is missing. Each node does

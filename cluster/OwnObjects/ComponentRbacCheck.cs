@@ -65,7 +65,7 @@ internal sealed record ComponentRbacCheck(IReadOnlyList<JsonObject> Bindings, IR
 
         FailureTracker.Current?.Failed(
             Activity,
-            $"Kubernetes' default ClusterRole {NameListFormatter.Of(MissingRoles)} is missing, so its component's requests are forbidden",
+            $"Kubernetes' default ClusterRole {NameList.Of(MissingRoles)} is missing, so its component's requests are forbidden",
             $"Run `cpctl node restart {node} kube-apiserver`: an API server restores the default roles when it starts."
         );
     }

@@ -200,7 +200,7 @@ public sealed partial class CpctlObjectsController(
         CancellationToken cancellationToken
     )
     {
-        foreach (var ns in new[] { WellKnownNames.SystemNamespace, ClusterInfoConfigMap.Namespace })
+        foreach (var ns in new[] { WellKnownNames.SystemNamespace, ClusterInfo.Namespace })
         {
             await admin.TryCreateAsync(
                 ResourceTypes.Namespaces,
@@ -250,13 +250,7 @@ public sealed partial class CpctlObjectsController(
         if (controlPlane is not null && await cluster.RepairedInfoAsync(client, controlPlane, cancellationToken) is { } patch)
         {
             await administrate(admin =>
-                admin.MergePatchAsync(
-                    ResourceTypes.ConfigMaps,
-                    ClusterInfoConfigMap.Namespace,
-                    ClusterInfoConfigMap.Name,
-                    patch,
-                    cancellationToken
-                )
+                admin.MergePatchAsync(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name, patch, cancellationToken)
             );
             LogRepaired(logger, string.Join(", ", patch["data"]!.AsObject().Select(field => field.Key)));
         }
@@ -281,8 +275,8 @@ public sealed partial class CpctlObjectsController(
         var lost = DeletedControlPlaneNodeFinder.Of(controlPlane?.Status, nodes);
         if (lost.Count == 0)
             return;
-        var age = await ControlPlaneNodeCrdAgeTracker.AgeAsync(client, time, cancellationToken);
-        if (age < ControlPlaneNodeCrdAgeTracker.AgentsFirst || age >= ControlPlaneNodeCrdAgeTracker.Complete)
+        var age = await NodeCrdAge.AgeAsync(client, time, cancellationToken);
+        if (age < NodeCrdAge.AgentsFirst || age >= NodeCrdAge.Complete)
             return;
         foreach (var node in lost)
         {

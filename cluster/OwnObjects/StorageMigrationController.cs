@@ -74,31 +74,24 @@ public sealed partial class StorageMigrationController(
         }
     }
 
-    private async Task<IReadOnlyList<PendingCrdStorageMigration>> DueAsync(CancellationToken cancellationToken)
+    private async Task<IReadOnlyList<StorageMigration>> DueAsync(CancellationToken cancellationToken)
     {
-        var due = new List<PendingCrdStorageMigration>();
+        var due = new List<StorageMigration>();
         foreach (var name in CrdCatalog.Names)
         {
             var metadata = (await client.TryGetAsync(ResourceTypes.Definitions, null, name, cancellationToken))?.Metadata;
             if (metadata?.ResourceVersion is not { } version || _settled.GetValueOrDefault(name) == version)
                 continue;
-            if (
-                PendingCrdStorageMigration.Of(await client.TryGetAsync(CrdRbacManifests.Definition(name), cancellationToken)) is
-                { } migration
-            )
-            {
+            if (StorageMigration.Of(await client.TryGetAsync(CrdRbacManifests.Definition(name), cancellationToken)) is { } migration)
                 due.Add(migration);
-            }
             else
-            {
                 _settled[name] = version;
-            }
         }
 
         return due;
     }
 
-    private async Task MigrateAsync(IKubernetesClient admin, PendingCrdStorageMigration migration, CancellationToken cancellationToken)
+    private async Task MigrateAsync(IKubernetesClient admin, StorageMigration migration, CancellationToken cancellationToken)
     {
         var type = ResourceTypes.Any(CpctlApiGroup.Group, migration.Version, migration.Plural, isNamespaced: false);
         var objects = await admin.ListAllAsync(type, null, null, cancellationToken);

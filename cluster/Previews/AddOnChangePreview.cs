@@ -92,7 +92,7 @@ public sealed class AddOnChangePreview(IKubernetesClient api, IDynamicClient obj
             staying
                 .GroupBy(one => one.Set, one => one.Object, StringComparer.Ordinal)
                 .Select(set => new PreviewedChange(
-                    $"set {set.Key}: no longer contains {NameListFormatter.Of(set)}, which cpctl does not delete now"
+                    $"set {set.Key}: no longer contains {NameList.Of(set)}, which cpctl does not delete now"
                 ))
         );
         return effects;
@@ -109,7 +109,7 @@ public sealed class AddOnChangePreview(IKubernetesClient api, IDynamicClient obj
             : JsonNode.DeepEquals(Pods(old), Pods(one.Object)) ? "changes"
             : "replaces the pods of"
             group reference.ToString() by (one.Set, Verb: verb) into same
-            select new PreviewedChange($"set {same.Key.Set}: {same.Key.Verb} {NameListFormatter.Of(same)}");
+            select new PreviewedChange($"set {same.Key.Set}: {same.Key.Verb} {NameList.Of(same)}");
     }
 
     private static JsonNode? Pods(JsonObject obj) =>

@@ -34,9 +34,9 @@ public static class ObjectRedactor
             return text;
         try
         {
-            var documents = YamlJsonConverter.ReadAll(text);
+            var documents = Yaml.ReadAll(text);
             var changed = documents.Count(Remove);
-            return changed == 0 ? text : string.Join("---\n", documents.Select(YamlJsonConverter.Write));
+            return changed == 0 ? text : string.Join("---\n", documents.Select(Yaml.Write));
         }
         catch (YamlFormatException e)
         {

@@ -12,7 +12,7 @@ namespace Cpctl.Cluster.Registries;
 public static class RegistryCredentialsSecret
 {
     /// <summary>The Secret's name. The workers' RBAC role names it too, because it is the only Secret that they may read.</summary>
-    public const string Name = RegistrySettingsRollout.CredentialsSecret;
+    public const string Name = RegistryRollout.CredentialsSecret;
 
     /// <summary>The key that kubectl create secret docker-registry uses.</summary>
     private const string Key = ".dockerconfigjson";

@@ -21,13 +21,13 @@ internal sealed record RoleChangePlannerInputs
 
     public required DateTimeOffset Now { get; init; }
 
-    public EtcdClusterView View { get; init; } = EtcdClusterView.Unknown("etcd was not asked");
+    public ClusterView View { get; init; } = ClusterView.Unknown("etcd was not asked");
 
     /// <summary>The nodes that the operator abandoned in the last 24 hours, because they were lost or their promotion failed.</summary>
     public IReadOnlyList<ReplacedNode> Replaced { get; init; } = [];
 
     /// <summary>
-    /// For each node, how long both its agent and its etcd member have been silent, from <see cref="UnreachableNodeTimers"/>.
+    /// For each node, how long both its agent and its etcd member have been silent, from <see cref="NodeLossTimers"/>.
     /// </summary>
     public IReadOnlyDictionary<string, TimeSpan> LostFor { get; init; } = new Dictionary<string, TimeSpan>(StringComparer.Ordinal);
 

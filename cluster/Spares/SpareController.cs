@@ -33,7 +33,7 @@ public sealed partial class SpareController : ControlPlaneControllerBase
     private readonly EventRecorder _events;
     private readonly NodeRemovalCaches _caches;
     private readonly ObserveEtcd _observe;
-    private UnreachableNodeTimers _timers = new();
+    private NodeLossTimers _timers = new();
 
     /// <summary>The last ControlPlaneNode that this controller patched. The controller waits until the cache shows that patch.</summary>
     private ControlPlaneNode? _written;
@@ -167,7 +167,7 @@ public sealed partial class SpareController : ControlPlaneControllerBase
     }
 
     private async Task PatchAsync(ControlPlaneNode node, JsonObject spec, CancellationToken cancellationToken) =>
-        _written = await ControlPlaneNodeSpecPatch.SendAsync(_client, node, new JsonObject { ["spec"] = spec }, cancellationToken);
+        _written = await NodePatch.SendAsync(_client, node, new JsonObject { ["spec"] = spec }, cancellationToken);
 
     private async Task RecordAsync(ControlPlaneNode node, string reason, string what, CancellationToken cancellationToken)
     {

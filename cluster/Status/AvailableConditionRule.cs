@@ -8,14 +8,14 @@ namespace Cpctl.Cluster.Status;
 /// <summary>Decides the Available condition: whether clients can use the control plane.</summary>
 internal static class AvailableConditionRule
 {
-    public static ConditionResult Decide(ControlPlaneStatusInputs inputs)
+    public static ConditionResult Decide(StatusInputs inputs)
     {
         var reachable = inputs.Rollout.Where(node => node.IsObserved).Select(node => node.Name).ToHashSet(StringComparer.Ordinal);
         var serving = inputs.Nodes.Count(node => reachable.Contains(node.Metadata.Name!) && HasReadyApiServer(node));
         var voters = (inputs.ControlPlane.Status?.Etcd?.Members ?? []).Where(member => !member.IsLearner).ToArray();
         var healthy = voters.Count(member => member.Healthy);
         var message = $"{serving} of {inputs.Nodes.Count} API servers are ready; {healthy} of {voters.Length} etcd voters are healthy";
-        if (voters.Length > 0 && healthy < EtcdClusterView.QuorumOf(voters.Length))
+        if (voters.Length > 0 && healthy < ClusterView.QuorumOf(voters.Length))
             return ConditionResult.False(ConditionTypes.Available, ConditionReasons.EtcdWithoutQuorum, message);
 
         if (serving == 0 && inputs.Rollout.Any(node => node.Reachable && !node.IsObserved))

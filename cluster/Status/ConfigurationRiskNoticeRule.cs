@@ -32,8 +32,7 @@ public sealed class ConfigurationRiskNoticeRule(Func<IReadOnlyList<KubeNode>> li
         var writer = growth.Writer.Length > 0 ? $": {growth.Writer} writes most, to {growth.Resource}{place}" : "";
         yield return (
             NoticeReasons.EtcdFillingUp,
-            $"etcd's database has grown at a rate that fills its quota by {ReadableTimeFormatter.Minutes(fullAt)}"
-                + $"{UntrustedTextEscaper.OfLine(writer)} "
+            $"etcd's database has grown at a rate that fills its quota by {ReadableTime.Minutes(fullAt)}{EscapedText.OfLine(writer)} "
                 + "(run `cpctl etcd usage`, and stop the writer)"
         );
     }
@@ -77,7 +76,7 @@ public sealed class ConfigurationRiskNoticeRule(Func<IReadOnlyList<KubeNode>> li
             .OrderByDescending(zone => zone.Value)
             .ThenBy(zone => zone.Key, StringComparer.Ordinal)
             .FirstOrDefault();
-        if (largest.Value > 1 && voters.Length - largest.Value < EtcdClusterView.QuorumOf(voters.Length))
+        if (largest.Value > 1 && voters.Length - largest.Value < ClusterView.QuorumOf(voters.Length))
         {
             yield return (
                 NoticeReasons.QuorumInOneZone,

@@ -7,7 +7,7 @@ namespace Cpctl.Cluster.Status;
 /// <summary>Computes ControlPlane.status, except the etcd section, which the membership controller writes.</summary>
 internal static class ControlPlaneStatusBuilder
 {
-    public static ControlPlaneStatus Build(ControlPlaneStatusInputs inputs)
+    public static ControlPlaneStatus Build(StatusInputs inputs)
     {
         var generation = inputs.ControlPlane.Metadata.Generation;
         var previous = inputs.ControlPlane.Status;
@@ -25,7 +25,7 @@ internal static class ControlPlaneStatusBuilder
             UpgradeableConditionRule.Decide(inputs.ControlPlane.Spec.Version, spec, degraded, progressing),
             EtcdConsistentRule.Decide(inputs),
             .. inputs.Rules.Select(rule => rule.Decide(inputs.ControlPlane, inputs.Now)).OfType<ConditionResult>(),
-            RolloutsCompleteRule.Decide(rollouts, generation, UpgradeRehearsalGate.IsReason(progressing.Reason)),
+            RolloutsCompleteRule.Decide(rollouts, generation, RehearsalHold.IsReason(progressing.Reason)),
             spec,
             .. ReadyConditionRule.Decide(available, spec, progressing),
         ];
@@ -72,7 +72,7 @@ internal static class ControlPlaneStatusBuilder
     /// Whether the spec has worked on the control plane, so that workers may apply it. Workers do not validate the spec, so it must not
     /// reach them if it is invalid, is not yet rendered into a revision, or has failed on a node.
     /// </summary>
-    private static bool IsProven(ControlPlaneStatusInputs inputs) =>
+    private static bool IsProven(StatusInputs inputs) =>
         inputs is { RevisionMismatch: null, Problems.Count: 0, Latest: { } latest }
         && inputs.Rollout.Any(node => node.LastGood == latest)
         && inputs.Rollout.All(node => node.Failed != latest)
@@ -94,9 +94,9 @@ internal static class ControlPlaneStatusBuilder
             .OrderBy(node => node.Name, StringComparer.Ordinal);
 
     /// <summary>The lowest Kubernetes version that any node runs.</summary>
-    private static string? Version(ControlPlaneStatusInputs inputs) =>
+    private static string? Version(StatusInputs inputs) =>
         inputs.Rollout.Select(node => node.Current).OfType<long>().Select(inputs.VersionOf).OfType<string>().MinBy(ReleaseVersion.Parse);
 
-    private static DateTimeOffset? SoonestExpiry(ControlPlaneStatusInputs inputs) =>
+    private static DateTimeOffset? SoonestExpiry(StatusInputs inputs) =>
         inputs.Nodes.SelectMany(node => node.Status?.Certificates ?? []).Select(certificate => (DateTimeOffset?)certificate.NotAfter).Min();
 }

@@ -27,7 +27,7 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
 
     private readonly IKubernetesClient _client;
     private readonly SpecInputCaches _caches;
-    private readonly NodeClockOffsetTracker _clocks;
+    private readonly NodeClocks _clocks;
     private readonly SpecRevisionComparison _ofSpec;
     private readonly RolloutDecisionStore _progress;
     private readonly IReadOnlyList<IConditionRule> _rules;
@@ -36,7 +36,7 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
     public ControlPlaneStatusController(
         IKubernetesClient client,
         SpecInputCaches caches,
-        NodeClockOffsetTracker clocks,
+        NodeClocks clocks,
         SpecRevisionComparison ofSpec,
         RolloutDecisionStore progress,
         IReadOnlyList<IConditionRule> rules,
@@ -129,33 +129,29 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
         }
     }
 
-    private ControlPlaneStatusInputs Inputs(ControlPlane controlPlane, SecretAndConfigMapFiles files)
+    private StatusInputs Inputs(ControlPlane controlPlane, SourcedFiles files)
     {
         var now = Time.GetUtcNow();
         var all = _caches.Nodes.List();
-        IReadOnlyList<ConfigProblem> problems =
-        [
-            .. ControlPlaneSpecValidator.CheckInCluster(controlPlane.Spec, _caches),
-            .. files.Problems,
-        ];
-        var told = UsedRevisionNumbers.HighestReferenced(controlPlane, all);
+        IReadOnlyList<ConfigProblem> problems = [.. SpecRules.CheckInCluster(controlPlane.Spec, _caches), .. files.Problems];
+        var told = RevisionNumbers.HighestReferenced(controlPlane, all);
         var latest = _caches.Revisions.Latest();
-        return new ControlPlaneStatusInputs
+        return new StatusInputs
         {
             ControlPlane = controlPlane,
             Nodes = [.. all.Where(node => node.Spec.Role == NodeRoles.ControlPlane)],
             Workers = [.. all.Where(node => node.Spec.Role == NodeRoles.Worker)],
-            Rollout = RolloutNodeStateBuilder.Read(all, controlPlane, now),
+            Rollout = RolloutNodeList.Read(all, controlPlane, now),
             Step = _progress.Step,
             Waves = _progress.Waves.Lines,
             Problems = problems,
             RevisionMismatch = problems.Count > 0 ? null : _ofSpec.Difference(controlPlane, latest, told, files.Files),
             Latest = Math.Max(latest?.Number ?? 0, told) is > 0 and var number ? number : null,
-            CpctlImage = latest is null ? null : ComponentImages.OfAgent(latest),
+            CpctlImage = latest is null ? null : Images.OfAgent(latest),
             Endpoint = SpecRevisionComparison.EndpointOf(latest),
             Move = problems.Count > 0 ? null : _ofSpec.MoveOf(controlPlane, latest),
             ClockOffset = _clocks.OffsetOf,
-            VersionOf = revised => _caches.Revisions.Find(revised) is { } revision ? AgentAppliedSettings.Of(revision).Version : null,
+            VersionOf = revised => _caches.Revisions.Find(revised) is { } revision ? NodeSettings.Of(revision).Version : null,
             Rules = _rules,
             Now = now,
         };

@@ -5,7 +5,7 @@ namespace Cpctl.Cluster.Status;
 /// <summary>Decides the Degraded condition, which lists every problem that will not resolve itself, with its remedy.</summary>
 internal static class DegradedConditionRule
 {
-    public static ConditionResult Decide(ControlPlaneStatusInputs inputs)
+    public static ConditionResult Decide(StatusInputs inputs)
     {
         (string Reason, string Message)[] problems =
         [
@@ -28,7 +28,7 @@ internal static class DegradedConditionRule
             );
     }
 
-    private static IEnumerable<(string, string)> Clocks(ControlPlaneStatusInputs inputs) =>
+    private static IEnumerable<(string, string)> Clocks(StatusInputs inputs) =>
         from node in inputs.Nodes
         let offset = inputs.ClockOffset(node.Metadata.Name!)
         where offset is not null

@@ -14,7 +14,7 @@ internal static class EtcdConsistentRule
     /// </summary>
     private static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(25);
 
-    public static ConditionResult Decide(ControlPlaneStatusInputs inputs)
+    public static ConditionResult Decide(StatusInputs inputs)
     {
         if (inputs.ControlPlane.Status?.Etcd is not { } etcd)
             return NotCompared("the members have not been compared yet");

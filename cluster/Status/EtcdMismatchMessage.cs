@@ -14,7 +14,7 @@ internal static class EtcdMismatchMessage
 
         var names = string.Join(", ", differing);
         var voters = Voters(etcd);
-        return voters.Except(differing, StringComparer.Ordinal).Count() >= EtcdClusterView.QuorumOf(voters.Count)
+        return voters.Except(differing, StringComparer.Ordinal).Count() >= ClusterView.QuorumOf(voters.Count)
             ? $"etcd on {names} holds other keys than the majority (revision {comparison.Revision}): "
                 + "run `cpctl etcd repair` on a control-plane node to replace it"
             : $"{names} hold different keys (revision {comparison.Revision}), and no majority is known: "

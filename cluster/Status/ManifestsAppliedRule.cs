@@ -19,8 +19,7 @@ public sealed class ManifestsAppliedRule(Func<ManifestReconcileResult?> lastRepo
         var keptSets = string.Concat(report.KeptSets.Select(set => $"; {set.What}: {set.Remedy}"));
         if (report.Problems.Count > 0)
         {
-            var waiting =
-                report.Waiting.Count == 0 ? "" : $"; in no set any more, but kept until then: {NameListFormatter.Of(report.Waiting)}";
+            var waiting = report.Waiting.Count == 0 ? "" : $"; in no set any more, but kept until then: {NameList.Of(report.Waiting)}";
             var more =
                 report.Problems.Count > MaxListed
                     ? $"; and {report.Problems.Count - MaxListed} more, which the log of the leading operator lists"

@@ -42,7 +42,7 @@ public sealed class NodePoolsConditionRule(Func<IReadOnlyList<NodePool>?> listPo
             .Where(node => pools.All(pool => pool.Metadata.Name != node.Spec.Pool))
             .GroupBy(node => node.Spec.Pool, StringComparer.Ordinal)
             .Select(nodes =>
-                $"there is no NodePool {nodes.Key}, to which {NameListFormatter.Of(nodes.Select(node => node.Metadata.Name))} should belong"
+                $"there is no NodePool {nodes.Key}, to which {NameList.Of(nodes.Select(node => node.Metadata.Name))} should belong"
             )
             .ToArray();
         if (missing.Length > 0)
@@ -66,7 +66,7 @@ public sealed class NodePoolsConditionRule(Func<IReadOnlyList<NodePool>?> listPo
             .Concat(failed)
             .ToArray();
         return stopped.Length > 0
-            ? ConditionResult.False(ConditionTypes.NodePoolsApplied, ConditionReasons.PoolNotApplied, NameListFormatter.Of(stopped, "; "))
+            ? ConditionResult.False(ConditionTypes.NodePoolsApplied, ConditionReasons.PoolNotApplied, NameList.Of(stopped, "; "))
             : ConditionResult.True(
                 ConditionTypes.NodePoolsApplied,
                 ConditionReasons.AsExpected,
@@ -84,7 +84,7 @@ public sealed class NodePoolsConditionRule(Func<IReadOnlyList<NodePool>?> listPo
 
     private static bool HasFailedKubelet(ControlPlaneNode node) =>
         node is { Spec: { Pool: null, PoolKubelet: not null }, Status.Phase: AgentPhases.Failed or AgentPhases.FallingBack }
-        && NodePoolKubeletOverrides.IsPending(node);
+        && PoolKubelet.IsPending(node);
 
     /// <summary>Returns no problems, because node pools never degrade the control plane.</summary>
     public IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now) => [];

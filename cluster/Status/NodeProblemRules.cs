@@ -25,11 +25,11 @@ internal static class NodeProblemRules
     {
         ControlPlaneNode[] all = [.. nodes.Where(node => node.Spec.Role == NodeRoles.ControlPlane)];
         var workers = nodes.Where(node => node.Spec.Role == NodeRoles.Worker);
-        var inputs = new ControlPlaneStatusInputs
+        var inputs = new StatusInputs
         {
             ControlPlane = controlPlane,
             Nodes = all,
-            Rollout = RolloutNodeStateBuilder.Read(all, controlPlane, now),
+            Rollout = RolloutNodeList.Read(all, controlPlane, now),
             VersionOf = _ => null,
             Now = now,
         };
@@ -42,10 +42,10 @@ internal static class NodeProblemRules
         ];
     }
 
-    internal static IEnumerable<(string Reason, string Message)> Problems(ControlPlaneStatusInputs inputs) =>
-        Problems(inputs, LeaseRenewalFailureHint.Cause(inputs.Nodes));
+    internal static IEnumerable<(string Reason, string Message)> Problems(StatusInputs inputs) =>
+        Problems(inputs, LeaseCrashHint.Cause(inputs.Nodes));
 
-    private static IEnumerable<(string Reason, string Message)> Problems(ControlPlaneStatusInputs inputs, ApiRejectionCause? cause) =>
+    private static IEnumerable<(string Reason, string Message)> Problems(StatusInputs inputs, ApiRejectionCause? cause) =>
         [
             .. Duplicates(inputs),
             .. FailedRevisions(inputs),
@@ -61,7 +61,7 @@ internal static class NodeProblemRules
             .. OutdatedFacts(inputs),
         ];
 
-    private static IEnumerable<(string, string)> Duplicates(ControlPlaneStatusInputs inputs) =>
+    private static IEnumerable<(string, string)> Duplicates(StatusInputs inputs) =>
         from node in inputs.Nodes.Concat(inputs.Workers)
         where node.Status?.Duplicate is not null
         let boot = node.Status!.Duplicate!.BootId is { } id ? $" whose /run/cpctl/boot-id is {id}" : ""
@@ -74,7 +74,7 @@ internal static class NodeProblemRules
                 + $"{node.Status!.Duplicate!.Address}{boot} {state} (switch that one off, or run `cpctl reset` on it)"
         );
 
-    private static IEnumerable<(string, string)> FailedRevisions(ControlPlaneStatusInputs inputs) =>
+    private static IEnumerable<(string, string)> FailedRevisions(StatusInputs inputs) =>
         from node in inputs.Rollout
         where node.Failed is { } failed && failed == node.Target
         select (
@@ -85,12 +85,12 @@ internal static class NodeProblemRules
         );
 
     /// <summary>Reports a revision that failed on a node which has since left the control plane and no longer reports it.</summary>
-    private static IEnumerable<(string, string)> StopWithoutNode(ControlPlaneStatusInputs inputs) =>
+    private static IEnumerable<(string, string)> StopWithoutNode(StatusInputs inputs) =>
         inputs.LatestStop is { } stop && !inputs.Rollout.Any(node => node.Name == stop.Node && node.Failed == node.Target)
             ? [(ConditionReasons.RevisionFailed, stop.Reason)]
             : [];
 
-    private static IEnumerable<(string, string)> SilentNodes(ControlPlaneStatusInputs inputs) =>
+    private static IEnumerable<(string, string)> SilentNodes(StatusInputs inputs) =>
         from node in inputs.Rollout
         where AgentLiveness.IsLate(Find(inputs, node.Name), inputs.Now) && !(node.IsNew && Heartbeat(inputs, node.Name) is null)
         select (
@@ -104,7 +104,7 @@ internal static class NodeProblemRules
     /// Reports each node whose agent still sends heartbeats but no longer checks the node's components. That is one problem per node, not
     /// one per component; the agent's list of failures gives the cause.
     /// </summary>
-    private static IEnumerable<(string, string)> UnobservedNodes(ControlPlaneStatusInputs inputs) =>
+    private static IEnumerable<(string, string)> UnobservedNodes(StatusInputs inputs) =>
         from node in inputs.Rollout
         let reported = Find(inputs, node.Name)
         where !node.IsObserved && !AgentLiveness.IsLate(reported, inputs.Now) && reported.Spec.Leave != true
@@ -113,7 +113,7 @@ internal static class NodeProblemRules
             $"the state of {node.Name} is unknown: its agent reports, but has not observed the node recently"
         );
 
-    private static IEnumerable<(string, string)> OutdatedFacts(ControlPlaneStatusInputs inputs) =>
+    private static IEnumerable<(string, string)> OutdatedFacts(StatusInputs inputs) =>
         from node in inputs.Rollout
         where node is { IsObserved: true, IsNew: false, IsLeaving: false, IsShuttingDown: false }
         let fields = string.Join(", ", AgentLiveness.OutdatedFacts(Find(inputs, node.Name)).Select(name => $"status.{name}"))
@@ -123,7 +123,7 @@ internal static class NodeProblemRules
             $"the state of {node.Name} is partly unknown: its agent has not observed {fields} recently"
         );
 
-    private static IEnumerable<(string, string)> DeletedNodes(ControlPlaneStatusInputs inputs) =>
+    private static IEnumerable<(string, string)> DeletedNodes(StatusInputs inputs) =>
         from node in inputs.Nodes
         where node.Spec.RegisterNode is not null && node.Spec.Leave != true
         select (
@@ -134,7 +134,7 @@ internal static class NodeProblemRules
                 + $"it stays a member of etcd (to remove the node: `cpctl node remove {node.Metadata.Name}`)"
         );
 
-    private static IEnumerable<(string, string)> MissingSigners(ControlPlaneStatusInputs inputs) =>
+    private static IEnumerable<(string, string)> MissingSigners(StatusInputs inputs) =>
         from node in inputs.Nodes
         where node.Status?.Signers?.Problem is not null
         select (
@@ -143,7 +143,7 @@ internal static class NodeProblemRules
                 + "them from a spare copy or from the API; if it can't, run `cpctl reset` there and join the node again)"
         );
 
-    private static IEnumerable<(string, string)> KmsPlugins(ControlPlaneStatusInputs inputs) =>
+    private static IEnumerable<(string, string)> KmsPlugins(StatusInputs inputs) =>
         from node in inputs.Nodes
         from plugin in node.Status?.KmsPlugins ?? []
         where plugin.Problem is not null
@@ -153,7 +153,7 @@ internal static class NodeProblemRules
                 + $"{plugin.Problem} (start or repair it; until then, changes of the encryption key and new API servers that need it wait)"
         );
 
-    private static IEnumerable<(string, string)> StrayManifests(ControlPlaneStatusInputs inputs) =>
+    private static IEnumerable<(string, string)> StrayManifests(StatusInputs inputs) =>
         from node in inputs.Nodes
         from file in node.Status?.StrayManifests ?? []
         select (
@@ -162,7 +162,7 @@ internal static class NodeProblemRules
                 + "and the kubelet runs it whatever its suffix (move it away; copies of cpctl's own manifests are archived)"
         );
 
-    private static IEnumerable<(string, string)> UnreadyComponents(ControlPlaneStatusInputs inputs, ApiRejectionCause? cause) =>
+    private static IEnumerable<(string, string)> UnreadyComponents(StatusInputs inputs, ApiRejectionCause? cause) =>
         from node in inputs.Rollout
         where node.IsObserved && !node.IsNew && (!node.IsBusy || node.IsHeldUp)
         from component in inputs.Nodes.First(other => other.Metadata.Name == node.Name).Status!.Components
@@ -170,15 +170,14 @@ internal static class NodeProblemRules
         select (
             ConditionReasons.ComponentNotReady,
             $"{component.Name} on {node.Name} is not "
-                + $"ready{(component.Message is { Length: > 0 } message ? $": {message}" : "")}"
-                + $"{LeaseRenewalFailureHint.Note(component.Name, cause)}"
+                + $"ready{(component.Message is { Length: > 0 } message ? $": {message}" : "")}{LeaseCrashHint.Note(component.Name, cause)}"
         );
 
     /// <summary>
     /// Reports the nodes' problems with the virtual IP. Skips nodes in a rollout, whose agent may report a false problem: it gets the Linux
     /// capability that its network probes need only when the rollout replaces its pod.
     /// </summary>
-    private static IEnumerable<(string, string)> VirtualAddress(ControlPlaneStatusInputs inputs) =>
+    private static IEnumerable<(string, string)> VirtualAddress(StatusInputs inputs) =>
         from node in inputs.Rollout
         where node.IsObserved && !node.IsNew && !node.IsBusy
         let problem = inputs.Nodes.First(other => other.Metadata.Name == node.Name).Status?.VirtualIP?.Problem
@@ -187,7 +186,7 @@ internal static class NodeProblemRules
         select (ConditionReasons.VirtualIPProblem, $"the virtual address has a problem on {string.Join(", ", same)}: {same.Key}");
 
     /// <summary>Reports certificates that are expired, not yet valid or overdue for renewal, and CAs that expire soon.</summary>
-    internal static IEnumerable<(string Reason, string Message)> Certificates(ControlPlaneStatusInputs inputs) =>
+    internal static IEnumerable<(string Reason, string Message)> Certificates(StatusInputs inputs) =>
         from node in inputs.Nodes
         from certificate in node.Status?.Certificates ?? []
         let problem = Problem(certificate, node.Metadata.Name, inputs.Now)
@@ -219,8 +218,7 @@ internal static class NodeProblemRules
             _ => null,
         };
 
-    private static DateTimeOffset? Heartbeat(ControlPlaneStatusInputs inputs, string name) => Find(inputs, name).Status?.LastHeartbeat;
+    private static DateTimeOffset? Heartbeat(StatusInputs inputs, string name) => Find(inputs, name).Status?.LastHeartbeat;
 
-    private static ControlPlaneNode Find(ControlPlaneStatusInputs inputs, string name) =>
-        inputs.Nodes.First(node => node.Metadata.Name == name);
+    private static ControlPlaneNode Find(StatusInputs inputs, string name) => inputs.Nodes.First(node => node.Metadata.Name == name);
 }

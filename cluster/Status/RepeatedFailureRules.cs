@@ -18,7 +18,7 @@ internal static class RepeatedFailureRules
         Listed(nodes, now, areNotices: false);
 
     /// <summary>Lists the failures of non-essential background work.</summary>
-    public static IEnumerable<(string Reason, string Message)> Notices(ControlPlaneStatusInputs inputs) =>
+    public static IEnumerable<(string Reason, string Message)> Notices(StatusInputs inputs) =>
         Listed(inputs.Nodes.Concat(inputs.Workers), inputs.Now, areNotices: true).Select(one => (NoticeReasons.UpkeepFailing, one.Message));
 
     private static IEnumerable<(string Reason, string Message)> Listed(
@@ -52,8 +52,8 @@ internal static class RepeatedFailureRules
     private static string Message(IReadOnlyList<NodeFailure> same)
     {
         var (_, _, process, first) = same[0];
-        var nodes = NameListFormatter.Of(same.Select(one => one.Node).Distinct(StringComparer.Ordinal));
-        var activities = NameListFormatter.Of(same.Select(one => one.Failure.Activity).Distinct(StringComparer.Ordinal));
+        var nodes = NameList.Of(same.Select(one => one.Node).Distinct(StringComparer.Ordinal));
+        var activities = NameList.Of(same.Select(one => one.Failure.Activity).Distinct(StringComparer.Ordinal));
         var since = same.Min(one => one.Failure.Since) is { } time ? $" since {Rfc3339.Seconds(time)}" : "";
         var remedy = first.Remedy?.TrimEnd('.')
             ?? $"{(first.IsNotice ? "" : "it is retried; ")}the log of cpctl-{process} on the node shows more";
@@ -61,8 +61,7 @@ internal static class RepeatedFailureRules
     }
 
     /// <summary>Truncates and escapes an error text from a node's status, which is untrusted because each worker writes its own.</summary>
-    public static string Shorten(string text) =>
-        UntrustedTextEscaper.OfLine(text.Length <= LongestText ? text : $"{text[..LongestText]}...");
+    public static string Shorten(string text) => EscapedText.OfLine(text.Length <= LongestText ? text : $"{text[..LongestText]}...");
 
     private sealed record NodeFailure(string Node, bool IsWorker, string Process, FailingActivityStatus Failure);
 }

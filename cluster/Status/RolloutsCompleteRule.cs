@@ -47,7 +47,7 @@ internal static class RolloutsCompleteRule
                 ? ConditionResult.False(
                     Type,
                     reason,
-                    NameListFormatter.Of(lines.Where(concerns).Select(line => $"{line.Name}: {line.Message}"), "; ")
+                    NameList.Of(lines.Where(concerns).Select(line => $"{line.Name}: {line.Message}"), "; ")
                 )
                 : null;
     }

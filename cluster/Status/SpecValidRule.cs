@@ -6,7 +6,7 @@ namespace Cpctl.Cluster.Status;
 /// <summary>Decides the SpecValid condition.</summary>
 internal static class SpecValidRule
 {
-    public static ConditionResult Decide(ControlPlaneStatusInputs inputs) =>
+    public static ConditionResult Decide(StatusInputs inputs) =>
         inputs.Problems.Count == 0
             ? ConditionResult.True(
                 ConditionTypes.SpecValid,
@@ -19,6 +19,6 @@ internal static class SpecValidRule
                 string.Join(" ", inputs.Problems.Select(problem => problem.ToString()))
             );
 
-    private static IEnumerable<string> Notes(ControlPlaneStatusInputs inputs) =>
+    private static IEnumerable<string> Notes(StatusInputs inputs) =>
         ControlPlaneRules.Notes(inputs.ControlPlane.Spec).Select(note => $"{note.Path} {note.What}");
 }

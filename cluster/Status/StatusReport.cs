@@ -6,7 +6,7 @@ namespace Cpctl.Cluster.Status;
 /// <summary>What <c>cpctl status</c> shows; also its JSON and YAML form, which scripts depend on.</summary>
 public sealed record StatusReport
 {
-    public required StatusReportSource Source { get; init; }
+    public required StatusSource Source { get; init; }
 
     public required ClusterHealthState Health { get; init; }
 
@@ -116,8 +116,8 @@ public enum ClusterHealthState
     Degraded,
 }
 
-[JsonConverter(typeof(JsonStringEnumConverter<StatusReportSource>))]
-public enum StatusReportSource
+[JsonConverter(typeof(JsonStringEnumConverter<StatusSource>))]
+public enum StatusSource
 {
     /// <summary>The report comes from the Kubernetes API and covers the whole cluster.</summary>
     [JsonStringEnumMemberName("api")]

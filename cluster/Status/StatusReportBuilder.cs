@@ -27,11 +27,11 @@ public static class StatusReportBuilder
         IReadOnlyList<ControlPlaneNode> nodes,
         DateTimeOffset now,
         string? silence = null,
-        AgentNodeReport? local = null
+        NodeReport? local = null
     )
     {
         var reports = ReportsOf(local).Where(report => silence is not null || ApiRejectionClassifier.InText(report) is not null).ToList();
-        var cause = LeaseRenewalFailureHint.Cause([silence, .. reports, .. nodes.Select(node => node.Status?.Operator?.Problem)]);
+        var cause = LeaseCrashHint.Cause([silence, .. reports, .. nodes.Select(node => node.Status?.Operator?.Problem)]);
         var members = controlPlane.Status?.Etcd?.Members ?? [];
         var summaries = nodes
             .Where(node => node.Spec.Role == NodeRoles.ControlPlane)
@@ -54,7 +54,7 @@ public static class StatusReportBuilder
             problems.Insert(0, "no operator has reported the state of this control plane yet");
         return new StatusReport
         {
-            Source = StatusReportSource.Api,
+            Source = StatusSource.Api,
             Health = problems.Count == 0 ? ClusterHealthState.Healthy : ClusterHealthState.Degraded,
             Problems = problems,
             Notices = [.. (controlPlane.Status?.Notices ?? []).Select(notice => notice.Message)],
@@ -79,7 +79,7 @@ public static class StatusReportBuilder
     }
 
     /// <summary>Builds the report from one node's agent while the API is down; it is always degraded.</summary>
-    public static StatusReport OfNode(AgentNodeReport report, string apiFault)
+    public static StatusReport OfNode(NodeReport report, string apiFault)
     {
         var summary = Summarise(report.Node, report.Etcd?.Members ?? [], isUnknown: false);
         var problems = new List<string> { $"the API server does not answer: {apiFault}" };
@@ -95,13 +95,13 @@ public static class StatusReportBuilder
                 new ControlPlane { Status = new ControlPlaneStatus { Etcd = report.Etcd } },
                 [report.Node],
                 report.Time,
-                LeaseRenewalFailureHint.Cause([apiFault, .. ReportsOf(report)])
+                LeaseCrashHint.Cause([apiFault, .. ReportsOf(report)])
             )
         );
         problems.AddRange(EtcdProblemRules.Problems(report.Etcd, nodes: null).Select(ProblemRemediationHints.Complete));
         return new StatusReport
         {
-            Source = StatusReportSource.Agent,
+            Source = StatusSource.Agent,
             Health = ClusterHealthState.Degraded,
             Problems = problems,
             Nodes = [summary],
@@ -185,7 +185,7 @@ public static class StatusReportBuilder
         condition.Message is { Length: > 0 } message && degraded?.Message?.Contains(message, StringComparison.Ordinal) == true;
 
     /// <summary>The problems of this machine's agent and operator, which they may have been unable to report to the API.</summary>
-    private static IEnumerable<string> ReportsOf(AgentNodeReport? report) =>
+    private static IEnumerable<string> ReportsOf(NodeReport? report) =>
         report is null
             ? []
             : (

@@ -30,7 +30,7 @@ public sealed class UpdateAvailableRule : IConditionRule
                     Type,
                     ConditionReasons.AsExpected,
                     $"channel {updates.Channel} has no later "
-                        + $"{(updates.Automatic == AutomaticUpdateModes.Minor ? "" : "patch ")}release than the versions that run"
+                        + $"{(updates.Automatic == AutomaticUpdates.Minor ? "" : "patch ")}release than the versions that run"
                 ),
             };
 

@@ -14,7 +14,7 @@ public sealed class UpdateBlockedRule : IConditionRule
         : ConditionResult.False(
             Type,
             ConditionReasons.AsExpected,
-            updates.Automatic != AutomaticUpdateModes.None
+            updates.Automatic != AutomaticUpdates.None
                 ? "nothing prevents updates"
                 : $"spec.updates.automatic is {updates.Automatic}: you install releases by changing the versions of the spec"
         );

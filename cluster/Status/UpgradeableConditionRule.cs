@@ -21,8 +21,7 @@ internal static class UpgradeableConditionRule
             ? ConditionResult.True(
                 ConditionTypes.Upgradeable,
                 ConditionReasons.AsExpected,
-                "every node is healthy and runs the latest "
-                    + $"revision{(UnknownKubernetesVersionWarnings.After(version) is { } next ? $"; {next}" : "")}"
+                $"every node is healthy and runs the latest revision{(NewReleaseWarnings.After(version) is { } next ? $"; {next}" : "")}"
             )
             : No(progressing.Reason, $"the last change has not reached every node yet: {progressing.Message}");
     }

@@ -51,7 +51,7 @@ public sealed class UpgradeInputsReader(IKubernetesClient api)
         var written = KubeProxyEnabledDefault.OfExistingCluster(controlPlane.Spec, kubeProxy.IsOwn);
         var wanted = EffectiveSpec.Of(change(written), next ?? target);
         ControlPlaneSpec[] running = [.. revisions.OrderByDescending(revision => revision.Key).Select(revision => revision.Value)];
-        var from = (OldestRunningVersionFinder.Of(running, controlPlane.Spec) ?? controlPlane.Spec).Version;
+        var from = (UpgradeBaseline.Of(running, controlPlane.Spec) ?? controlPlane.Spec).Version;
         var goingAway = RemovedApiTable.Between(ReleaseVersion.Parse(from).Minor, ReleaseVersion.Parse(wanted.Version).Minor);
         return new UpgradePlanInputs
         {
@@ -88,14 +88,14 @@ public sealed class UpgradeInputsReader(IKubernetesClient api)
                 { } secret
             )
             {
-                revisions[number] = AgentAppliedSettings.Of(RevisionSecret.Read(secret));
+                revisions[number] = NodeSettings.Of(RevisionSecret.Read(secret));
             }
         }
 
         return revisions;
     }
 
-    private static NodeStateBeforeUpgrade NodeOf(
+    private static UpgradeNode NodeOf(
         ControlPlaneNode node,
         Dictionary<long, ControlPlaneSpec> revisions,
         Dictionary<string, JsonObject> machines
@@ -107,7 +107,7 @@ public sealed class UpgradeInputsReader(IKubernetesClient api)
                 : null;
         var status = machines.GetValueOrDefault(node.Metadata.Name!)?["status"];
         var images = status?["images"]?.AsArray() ?? [];
-        return new NodeStateBeforeUpgrade
+        return new UpgradeNode
         {
             Name = node.Metadata.Name!,
             IsControlPlane = node.Spec.Role == NodeRoles.ControlPlane,

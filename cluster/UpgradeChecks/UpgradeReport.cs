@@ -9,7 +9,7 @@ public sealed record UpgradeReport(
     IReadOnlyList<VersionChange> Components,
     IReadOnlyList<ImagePresence> Images,
     IReadOnlyList<RemovedApiReportEntry> RemovedApis,
-    IReadOnlyList<CheckFinding> Findings
+    IReadOnlyList<Finding> Findings
 )
 {
     public static UpgradeReport Of(UpgradePlan plan) =>

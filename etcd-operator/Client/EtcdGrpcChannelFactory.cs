@@ -12,7 +12,7 @@ internal static class EtcdGrpcChannelFactory
 {
     /// <summary>Creates a client for a member's plain HTTP endpoints. The caller sets a deadline for each request.</summary>
     internal static HttpClient CreateHttp(EtcdCredentials credentials) =>
-        NetworkConnector.Current.Client(
+        Network.Current.Client(
             new SocketsHttpHandler
             {
                 SslOptions = credentials.ToClientOptions(),

@@ -18,4 +18,4 @@ public sealed record EtcdWriteResult(bool Succeeded, long Revision);
 /// <param name="Hash">CRC-32C of the key space.</param>
 /// <param name="Revision">The revision hashed.</param>
 /// <param name="CompactRevision">The compaction revision at the time of hashing.</param>
-public sealed record EtcdHashKvResult(uint Hash, long Revision, long CompactRevision);
+public sealed record EtcdHash(uint Hash, long Revision, long CompactRevision);

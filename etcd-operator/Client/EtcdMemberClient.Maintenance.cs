@@ -7,21 +7,21 @@ namespace Cpctl.Etcd.Client;
 public sealed partial class EtcdMemberClient
 {
     /// <summary>Hashes all keys up to <paramref name="revision"/>. A fixed revision lets members be compared during writes.</summary>
-    public async Task<EtcdHashKvResult> HashAsync(long revision, CancellationToken cancellationToken)
+    public async Task<EtcdHash> HashAsync(long revision, CancellationToken cancellationToken)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(revision);
         var answer = await HashAsync(new HashKVRequest { Revision = revision }, cancellationToken);
-        return new EtcdHashKvResult(answer.Hash, revision, answer.CompactRevision);
+        return new EtcdHash(answer.Hash, revision, answer.CompactRevision);
     }
 
     /// <summary>
     /// Hashes all current keys of a member that receives no writes. The request names no revision, because older etcd releases reject one
     /// that equals the compaction revision.
     /// </summary>
-    public async Task<EtcdHashKvResult> HashNowAsync(CancellationToken cancellationToken)
+    public async Task<EtcdHash> HashNowAsync(CancellationToken cancellationToken)
     {
         var answer = await HashAsync(new HashKVRequest(), cancellationToken);
-        return new EtcdHashKvResult(answer.Hash, Required(answer.Header).Revision, answer.CompactRevision);
+        return new EtcdHash(answer.Hash, Required(answer.Header).Revision, answer.CompactRevision);
     }
 
     public async Task<IReadOnlyList<EtcdAlarm>> AlarmsAsync(CancellationToken cancellationToken)

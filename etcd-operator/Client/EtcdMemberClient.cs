@@ -106,7 +106,7 @@ public sealed partial class EtcdMemberClient : IDisposable
         cancellationToken.ThrowIfCancellationRequested();
 
         // Use the network layer's clock for the deadline, because gRPC compares the deadline with that clock.
-        var deadline = NetworkConnector.Current.Time.GetUtcNow().UtcDateTime + timeout;
+        var deadline = Network.Current.Time.GetUtcNow().UtcDateTime + timeout;
         try
         {
             using var running = call(new CallOptions(deadline: deadline, cancellationToken: cancellationToken));

@@ -20,7 +20,7 @@ public sealed record EtcdMemberListEntry(
     public string? ClientUrl => ClientUrls.FirstOrDefault(u => u.StartsWith("https://", StringComparison.OrdinalIgnoreCase));
 
     /// <summary>The member's name for messages, or its id when it has no name yet.</summary>
-    public string Display => HasStarted ? Name : $"unstarted member {EtcdIdFormatter.ToText(Id)}";
+    public string Display => HasStarted ? Name : $"unstarted member {MemberId.ToText(Id)}";
 
     public bool HasPeerUrl(string peerUrl) => PeerUrls.Contains(peerUrl, StringComparer.OrdinalIgnoreCase);
 }

@@ -17,12 +17,12 @@ public sealed record CorruptionDiagnosis(MajorityHashMatch Side, string Reason)
     /// <param name="now">The other voters' hashes at a common current revision, except from voters that do not answer.</param>
     internal static CorruptionDiagnosis Of(
         int voters,
-        EtcdHashKvResult? told,
-        IReadOnlyCollection<MemberDataHash> then,
-        IReadOnlyCollection<MemberDataHash> now
+        EtcdHash? told,
+        IReadOnlyCollection<ContentHash> then,
+        IReadOnlyCollection<ContentHash> now
     )
     {
-        var quorum = EtcdClusterView.QuorumOf(voters);
+        var quorum = ClusterView.QuorumOf(voters);
 
         // The member failed its check, so it differs from at least one peer. If all its peers agree, it is therefore the minority.
         if (now.Count == voters - 1 && now.Count >= quorum && now.Select(Content).Distinct().Count() == 1)
@@ -53,11 +53,11 @@ public sealed record CorruptionDiagnosis(MajorityHashMatch Side, string Reason)
             );
     }
 
-    private static (uint Hash, long Compact) Content(MemberDataHash hash) => (hash.Hash.Hash, hash.Hash.CompactRevision);
+    private static (uint Hash, long Compact) Content(ContentHash hash) => (hash.Hash.Hash, hash.Hash.CompactRevision);
 
-    private static string Groups(IReadOnlyCollection<MemberDataHash> hashes) =>
+    private static string Groups(IReadOnlyCollection<ContentHash> hashes) =>
         hashes.Count == 0 ? "no other voter could be asked" : string.Join(" against ", hashes.GroupBy(Content).Select(Names));
 
-    private static string Names(IEnumerable<MemberDataHash> hashes) =>
+    private static string Names(IEnumerable<ContentHash> hashes) =>
         string.Join(", ", hashes.Select(hash => hash.Member).Order(StringComparer.Ordinal));
 }

@@ -16,7 +16,7 @@ public static partial class HashMismatchLogParser
     public static bool AppearIn(IEnumerable<string> lines) => lines.Any(line => line.Contains(Sign, StringComparison.Ordinal));
 
     /// <summary>Parses the hash of its own data that etcd logged before it exited on a mismatch; null if it logged none.</summary>
-    public static EtcdHashKvResult? OwnHash(IEnumerable<string> lines)
+    public static EtcdHash? OwnHash(IEnumerable<string> lines)
     {
         foreach (
             var line in lines
@@ -30,7 +30,7 @@ public static partial class HashMismatchLogParser
                 && Number(Hash().Match(line)) is { } hash and >= 0 and <= uint.MaxValue
             )
             {
-                return new EtcdHashKvResult((uint)hash, revision, compacted);
+                return new EtcdHash((uint)hash, revision, compacted);
             }
         }
 

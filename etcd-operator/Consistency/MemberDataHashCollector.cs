@@ -11,7 +11,7 @@ public sealed class MemberDataHashCollector(EtcdClientPool pool)
     /// <summary>Compares the hashes of the voters that answer. Data is correct only if a majority of all voters has it.</summary>
     /// <returns>Null when no voter answers, or a compaction interfered with every attempt.</returns>
     /// <exception cref="EtcdException">A member that was healthy in the view did not answer.</exception>
-    internal async Task<MemberHashComparison?> CompareAsync(EtcdClusterView view, CancellationToken cancellationToken)
+    internal async Task<MemberHashComparison?> CompareAsync(ClusterView view, CancellationToken cancellationToken)
     {
         var answering = view.Voters.Where(m => m.IsHealthy).ToList();
         return answering.Count == 0
@@ -25,7 +25,7 @@ public sealed class MemberDataHashCollector(EtcdClientPool pool)
                     return MemberHashComparison.Of(revision, hashes, view.Voters.Count());
                 },
                 _ => false,
-                NetworkConnector.Current.Time,
+                Network.Current.Time,
                 cancellationToken,
                 isFailure: comparison => comparison is null
             );
@@ -38,12 +38,7 @@ public sealed class MemberDataHashCollector(EtcdClientPool pool)
     /// <param name="view">A linearizable view of the cluster.</param>
     /// <param name="own">The id of the member that failed the check.</param>
     /// <param name="told">The hash that the member logged for itself, with its revision; null when it logged none.</param>
-    public async Task<CorruptionDiagnosis> JudgeAsync(
-        EtcdClusterView view,
-        ulong own,
-        EtcdHashKvResult? told,
-        CancellationToken cancellationToken
-    )
+    public async Task<CorruptionDiagnosis> JudgeAsync(ClusterView view, ulong own, EtcdHash? told, CancellationToken cancellationToken)
     {
         var others = view.Voters.Where(m => m.Id != own && m.IsHealthy).ToList();
         var revision = others.Select(m => m.Status!.Revision).DefaultIfEmpty().Min();
@@ -52,7 +47,7 @@ public sealed class MemberDataHashCollector(EtcdClientPool pool)
         return CorruptionDiagnosis.Of(view.Voters.Count(), told, then, now);
     }
 
-    private async Task<MemberDataHash[]> QueryAsync(IEnumerable<ObservedMember> members, long revision, CancellationToken cancellationToken)
+    private async Task<ContentHash[]> QueryAsync(IEnumerable<ObservedMember> members, long revision, CancellationToken cancellationToken)
     {
         if (revision <= 0)
             return [];
@@ -71,9 +66,9 @@ public sealed class MemberDataHashCollector(EtcdClientPool pool)
                 }
             })
         );
-        return [.. hashes.OfType<MemberDataHash>()];
+        return [.. hashes.OfType<ContentHash>()];
     }
 
-    private async Task<MemberDataHash> HashAsync(ObservedMember member, long revision, CancellationToken cancellationToken) =>
+    private async Task<ContentHash> HashAsync(ObservedMember member, long revision, CancellationToken cancellationToken) =>
         new(member.Info.Display, await pool.At(member.Info.ClientUrl!).HashAsync(revision, cancellationToken));
 }

@@ -16,7 +16,7 @@ internal sealed record MemberHashComparison(long Revision, IReadOnlyList<string>
     /// <param name="revision">The revision that was hashed.</param>
     /// <param name="hashes">The hashes of the voters that answered.</param>
     /// <param name="voters">How many voters there are.</param>
-    public static MemberHashComparison? Of(long revision, IReadOnlyCollection<MemberDataHash> hashes, int voters)
+    public static MemberHashComparison? Of(long revision, IReadOnlyCollection<ContentHash> hashes, int voters)
     {
         if (hashes.Count == 0 || hashes.Select(h => h.Hash.CompactRevision).Distinct().Count() > 1)
             return null;
@@ -44,6 +44,5 @@ internal sealed record MemberHashComparison(long Revision, IReadOnlyList<string>
             ],
         };
 
-    private static string[] Names(IEnumerable<MemberDataHash> hashes) =>
-        [.. hashes.Select(hash => hash.Member).Order(StringComparer.Ordinal)];
+    private static string[] Names(IEnumerable<ContentHash> hashes) => [.. hashes.Select(hash => hash.Member).Order(StringComparer.Ordinal)];
 }

@@ -64,7 +64,7 @@ internal sealed class LiveKeyStatisticsCollector
     // Most keys share their type and namespace with an earlier key, so the result is cached by a hash of the parent path.
     private (int Type, int Namespace) GroupOf(ReadOnlySpan<byte> key)
     {
-        if (!ParsedRegistryKey.IsDecidedByParent(key))
+        if (!ResourceKey.IsDecidedByParent(key))
             return Parse(key);
 
         ref var group = ref CollectionsMarshal.GetValueRefOrAddDefault(
@@ -80,7 +80,7 @@ internal sealed class LiveKeyStatisticsCollector
 
     private (int Type, int Namespace) Parse(ReadOnlySpan<byte> key)
     {
-        var resource = ParsedRegistryKey.Parse(key);
+        var resource = ResourceKey.Parse(key);
         return (_types.IndexOf(resource.Type), _namespaces.IndexOf(resource.Namespace ?? None));
     }
 

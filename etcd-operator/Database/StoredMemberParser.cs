@@ -14,7 +14,7 @@ internal static class StoredMemberParser
         {
             using var document = JsonDocument.Parse(value.ToArray());
             var member = document.RootElement;
-            return EtcdIdFormatter.TryParse(Encoding.UTF8.GetString(key), out var id)
+            return MemberId.TryParse(Encoding.UTF8.GetString(key), out var id)
                 ? new EtcdMemberListEntry(
                     id,
                     member.TryGetProperty("name", out var name) ? name.GetString() ?? "" : "",

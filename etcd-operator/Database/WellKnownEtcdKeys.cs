@@ -6,7 +6,7 @@ namespace Cpctl.Etcd.Database;
 
 /// <summary>
 /// The etcd keys under which API servers store objects, with the default --etcd-prefix. A constant that ends in a slash, a dash or a colon
-/// is a prefix, followed by [NAMESPACE/]NAME. <see cref="ParsedRegistryKey"/> parses any key. Source: kube-apiserver's
+/// is a prefix, followed by [NAMESPACE/]NAME. <see cref="ResourceKey"/> parses any key. Source: kube-apiserver's
 /// default_storage_factory_builder.go.
 /// </summary>
 public static class WellKnownEtcdKeys

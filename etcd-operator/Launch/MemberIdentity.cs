@@ -57,13 +57,13 @@ public sealed record MemberIdentity(
             return null;
 
         var cluster = list.Members.SelectMany(m =>
-            m.PeerUrls.Select(url => $"{(m == self ? name : m.HasStarted ? m.Name : Client.EtcdIdFormatter.ToText(m.Id))}={url}")
+            m.PeerUrls.Select(url => $"{(m == self ? name : m.HasStarted ? m.Name : Client.MemberId.ToText(m.Id))}={url}")
         );
-        var clusterId = Client.EtcdIdFormatter.ToText(list.ClusterId);
+        var clusterId = Client.MemberId.ToText(list.ClusterId);
         return new MemberIdentity(
             name,
             clusterId,
-            Client.EtcdIdFormatter.ToText(self.Id),
+            Client.MemberId.ToText(self.Id),
             epoch,
             string.Join(',', cluster),
             StateExisting,

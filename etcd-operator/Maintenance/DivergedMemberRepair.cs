@@ -15,12 +15,12 @@ public sealed class DivergedMemberRepair(EtcdClientPool pool)
     /// <param name="view">A view of all members, just taken.</param>
     /// <param name="given">The name or id of the member that the user declared wrong; null for none.</param>
     /// <exception cref="EtcdException">A member did not answer.</exception>
-    public async Task<MemberRepairStep> DecideAsync(EtcdClusterView view, string? given, CancellationToken cancellationToken) =>
+    public async Task<MemberRepairStep> DecideAsync(ClusterView view, string? given, CancellationToken cancellationToken) =>
         MemberRepairPlanner.Next(view, await _hasher.CompareAsync(view, cancellationToken), given);
 
     /// <summary>Executes the step that was decided from <paramref name="view"/>. Steps that change nothing are ignored.</summary>
     /// <exception cref="EtcdException">The step was rejected or its outcome is unknown; decide again.</exception>
-    public async Task DoAsync(EtcdClusterView view, MemberRepairStep step, CancellationToken cancellationToken)
+    public async Task DoAsync(ClusterView view, MemberRepairStep step, CancellationToken cancellationToken)
     {
         var leader = pool.At(view.Leader!.Info.ClientUrl!);
         switch (step)

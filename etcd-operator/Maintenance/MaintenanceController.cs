@@ -47,7 +47,7 @@ public sealed class MaintenanceController(
     {
         await controlPlanes.WaitForSyncAsync(cancellationToken);
         await nodes.WaitForSyncAsync(cancellationToken);
-        using var pool = new EtcdClientPool(credentials, MembershipReconciler.Timeouts);
+        using var pool = new EtcdClientPool(credentials, MembershipRound.Timeouts);
         var round = new MaintenanceReconciler(pool, EtcdUrls.Client(identity.Ip), reporter, _options, time);
         await new PeriodicLoop(Name, time) { Limit = RoundLimit }.RunAsync(RoundAsync, cancellationToken);
 

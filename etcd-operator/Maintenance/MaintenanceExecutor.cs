@@ -6,7 +6,7 @@ namespace Cpctl.Etcd.Maintenance;
 public sealed class MaintenanceExecutor(EtcdClientPool pool)
 {
     /// <exception cref="EtcdException">The step was rejected or its outcome is unknown; observe the cluster again.</exception>
-    public async Task ExecuteAsync(EtcdClusterView view, MaintenanceStep step, CancellationToken cancellationToken)
+    public async Task ExecuteAsync(ClusterView view, MaintenanceStep step, CancellationToken cancellationToken)
     {
         switch (step)
         {
@@ -29,5 +29,5 @@ public sealed class MaintenanceExecutor(EtcdClientPool pool)
         }
     }
 
-    private EtcdMemberClient At(EtcdClusterView view, ulong member) => pool.At(view.Find(member)!.Info.ClientUrl!);
+    private EtcdMemberClient At(ClusterView view, ulong member) => pool.At(view.Find(member)!.Info.ClientUrl!);
 }

@@ -12,7 +12,7 @@ namespace Cpctl.Etcd.Maintenance;
 /// </summary>
 internal static class MaintenancePlanner
 {
-    public static MaintenanceStep Next(EtcdClusterView view, MaintenanceThresholds rules, MaintenanceHistory memory)
+    public static MaintenanceStep Next(ClusterView view, MaintenanceRules rules, MaintenanceHistory memory)
     {
         if (!view.IsLinearizable || view.Leader is null)
             return new MaintenanceStep.Wait($"no quorum answers: {view.Problem ?? "the cluster has no leader at the moment"}");
@@ -26,28 +26,23 @@ internal static class MaintenancePlanner
     /// Handles a NOSPACE alarm, starting with a compaction. Writes are blocked, so this does not wait for unhealthy members; they are
     /// defragmented when they return.
     /// </summary>
-    private static MaintenanceStep WinSpaceBack(
-        EtcdClusterView view,
-        EtcdAlarm alarm,
-        MaintenanceThresholds rules,
-        MaintenanceHistory memory
-    )
+    private static MaintenanceStep WinSpaceBack(ClusterView view, EtcdAlarm alarm, MaintenanceRules rules, MaintenanceHistory memory)
     {
-        if (!memory.CompactedWithin(MaintenanceThresholds.CompactInterval))
+        if (!memory.CompactedWithin(MaintenanceRules.CompactInterval))
             return new MaintenanceStep.Compact(view.Leader!.Status!.Revision);
 
         var answering = view.Voters.Where(m => m.IsHealthy).ToList();
         var full = answering.Where(m => !rules.HasRoom(m)).ToList();
-        var step = DefragmentationPlanner.Next(
+        var step = Defragmentation.Next(
             view,
             [
                 .. full.Where(m =>
-                    DefragmentationPlanner.Percent(m) >= MaintenanceThresholds.WorthwhilePercent
+                    Defragmentation.Percent(m) >= MaintenanceRules.WorthwhilePercent
                     || memory.MayHaveUncountedHoles(m.Id, CostsLeadership(view, m))
                 ),
             ],
             m =>
-                $"at least {Megabytes(DefragmentationPlanner.ReclaimableBytes(m))} of {Megabytes(m.Status!.DbSize)} MB would be freed, "
+                $"at least {Megabytes(Defragmentation.ReclaimableBytes(m))} of {Megabytes(m.Status!.DbSize)} MB would be freed, "
                 + "and the database has reached its quota"
         );
         if (step is not null)
@@ -62,26 +57,24 @@ internal static class MaintenancePlanner
             );
     }
 
-    private static MaintenanceStep ByRule(EtcdClusterView view, MaintenanceThresholds rules, MaintenanceHistory memory)
+    private static MaintenanceStep ByRule(ClusterView view, MaintenanceRules rules, MaintenanceHistory memory)
     {
         if (rules.FragmentationPercent == 0 || view.Alarms.Count > 0)
             return new MaintenanceStep.Nothing();
 
         List<ObservedMember> due =
         [
-            .. view.Voters.Where(m => rules.IsFragmented(m) && !memory.DefragmentedWithin(m.Id, MaintenanceThresholds.DefragmentInterval)),
+            .. view.Voters.Where(m => rules.IsFragmented(m) && !memory.DefragmentedWithin(m.Id, MaintenanceRules.DefragmentInterval)),
         ];
         if (due.Count == 0)
             return new MaintenanceStep.Nothing();
 
         return QuorumRules.MayDefragment(view) is { IsAllowed: false, Reason: var obstacle }
             ? new MaintenanceStep.Wait($"{due[0].Info.Display} will be defragmented when all members are healthy: {obstacle}")
-            : DefragmentationPlanner.Next(view, due, m =>
-                $"{DefragmentationPlanner.Percent(m)} % of {Megabytes(m.Status!.DbSize)} MB would be freed"
-            )!;
+            : Defragmentation.Next(view, due, m => $"{Defragmentation.Percent(m)} % of {Megabytes(m.Status!.DbSize)} MB would be freed")!;
     }
 
-    private static bool CostsLeadership(EtcdClusterView view, ObservedMember member) =>
+    private static bool CostsLeadership(ClusterView view, ObservedMember member) =>
         member.Id == view.Leader?.Id && view.SuccessorOf(member.Id) is not null;
 
     private static string Megabytes(long bytes) => (bytes / 1e6).ToString("0.#", CultureInfo.InvariantCulture);
@@ -132,7 +125,7 @@ public abstract record MaintenanceStep
     }
 
     /// <summary>Deletes the requests for a temporary quota that <c>cpctl etcd make-room</c> stored.</summary>
-    public sealed record EndRoom(IReadOnlyList<TemporaryQuotaRequest> Requests) : MaintenanceStep
+    public sealed record EndRoom(IReadOnlyList<RoomRequest> Requests) : MaintenanceStep
     {
         public override string Text => "end the temporary quota: every member runs with spec.etcd.quotaBackendBytes again";
     }
@@ -140,6 +133,6 @@ public abstract record MaintenanceStep
     public sealed record Disarm(EtcdAlarm Alarm) : MaintenanceStep
     {
         public override string Text =>
-            $"disarm {Alarm.Kind} of member {EtcdIdFormatter.ToText(Alarm.MemberId)}: the database has free space again";
+            $"disarm {Alarm.Kind} of member {MemberId.ToText(Alarm.MemberId)}: the database has free space again";
     }
 }

@@ -20,16 +20,15 @@ internal sealed class MaintenanceReconciler(
 {
     private const string Comparing = "comparing the etcd members' data";
 
-    private readonly EtcdClusterObserver _observer = new(pool);
+    private readonly ClusterObserver _observer = new(pool);
     private readonly MaintenanceExecutor _executor = new(pool);
-    private readonly DisruptionGateClient _gate = new(new EtcdDisruptionGateStore(pool), time);
+    private readonly GateClient _gate = new(new EtcdGateStore(pool), time);
     private readonly MemberDataHashCollector _hasher = new(pool);
     private readonly TemporaryQuotaPoller _rooms = new(pool, time);
     private readonly MemberLatencyMonitor _latency = new(
-        (member, token) => pool.At(member.Info.ClientUrl!).MetricsAsync(MemberLatencyCalculator.Prefixes, token),
+        (member, token) => pool.At(member.Info.ClientUrl!).MetricsAsync(LatencyMeter.Prefixes, token),
         // Measure the member's response delays with the network layer's clock, which gRPC's deadlines use too.
-        (member, token) =>
-            MemberProcessStallProbe.MeasureAsync(pool.At(member.Info.ClientUrl!).StatusAsync, NetworkConnector.Current.Time, token),
+        (member, token) => MemberProcessStallProbe.MeasureAsync(pool.At(member.Info.ClientUrl!).StatusAsync, Network.Current.Time, token),
         reporter.MeasuredAsync,
         time
     );
@@ -66,11 +65,11 @@ internal sealed class MaintenanceReconciler(
                 Compacted = _compactedRevisions,
                 DefragmentedTo = _defragmentedTo,
             };
-            var rules = MaintenanceThresholds.Of(controlPlane.Spec.Etcd);
+            var rules = MaintenanceRules.Of(controlPlane.Spec.Etcd);
             var room = await _rooms.ObserveAsync(view, hasRoom: false, cancellationToken);
             var step = room?.Next(rules.QuotaBytes, memory, time.GetUtcNow())
                 ?? MaintenancePlanner.Next(view, rules with { QuotaBytes = room?.Quotas.Values.Min() ?? rules.QuotaBytes }, memory);
-            var claim = DefragmentationPlanner.ClaimOf(step, view, claimant: ownEndpoint);
+            var claim = Defragmentation.ClaimOf(step, view, claimant: ownEndpoint);
             var facts = DisruptionApiInputs.Of(controlPlane, nodes, time.GetUtcNow());
             if (claim is not null && await _gate.AskAsync(claim, view.ClientUrls, facts, cancellationToken) is { IsAllowed: false } refusal)
                 step = new MaintenanceStep.Wait($"the defragmentation of {claim.Node} waits: {refusal.Reason}");
@@ -118,7 +117,7 @@ internal sealed class MaintenanceReconciler(
         }
     }
 
-    private async Task DoAsync(EtcdClusterView view, MaintenanceStep step, ControlPlane controlPlane, CancellationToken cancellationToken)
+    private async Task DoAsync(ClusterView view, MaintenanceStep step, ControlPlane controlPlane, CancellationToken cancellationToken)
     {
         var started = time.GetTimestamp();
 
@@ -143,7 +142,7 @@ internal sealed class MaintenanceReconciler(
         await reporter.DoneAsync(step, time.GetElapsedTime(started), controlPlane, cancellationToken);
     }
 
-    private async Task CompareAsync(EtcdClusterView view, ControlPlane controlPlane, CancellationToken cancellationToken)
+    private async Task CompareAsync(ClusterView view, ControlPlane controlPlane, CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
 
@@ -172,7 +171,7 @@ internal sealed class MaintenanceReconciler(
     /// Compares the etcd members' hashes. A second failure in a row is reported as a notice in the status. The exception alone would go
     /// unnoticed: most maintenance rounds compare nothing and succeed, so the controller would look healthy.
     /// </summary>
-    private async Task<MemberHashComparison?> HashAsync(EtcdClusterView view, CancellationToken cancellationToken)
+    private async Task<MemberHashComparison?> HashAsync(ClusterView view, CancellationToken cancellationToken)
     {
         try
         {

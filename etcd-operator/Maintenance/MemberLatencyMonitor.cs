@@ -5,7 +5,7 @@ using Cpctl.Etcd.Observation;
 namespace Cpctl.Etcd.Maintenance;
 
 /// <summary>Measures and publishes voter latency while this node's member is etcd's leader, and picks a successor if it is slow.</summary>
-/// <param name="read">Reads a member's series for <see cref="MemberLatencyCalculator"/>.</param>
+/// <param name="read">Reads a member's series for <see cref="LatencyMeter"/>.</param>
 /// <param name="probe">Measures a member's stalls with <see cref="MemberProcessStallProbe"/>.</param>
 /// <param name="publish">Writes status.etcd.latency.</param>
 internal sealed class MemberLatencyMonitor(
@@ -21,7 +21,7 @@ internal sealed class MemberLatencyMonitor(
     private static readonly TimeSpan ShortInterval = TimeSpan.FromSeconds(5);
 
     private readonly List<IReadOnlyList<EtcdMemberLatency>> _samples = [];
-    private MemberLatencyCalculator _meter = new();
+    private LatencyMeter _meter = new();
     private long? _measured;
     private DateTimeOffset? _movedAt;
 
@@ -30,7 +30,7 @@ internal sealed class MemberLatencyMonitor(
     /// <returns>The move of leadership that is due; null if there is none.</returns>
     /// <exception cref="EtcdException">A member that answers other requests does not serve its metrics.</exception>
     public async Task<MaintenanceStep.MoveLeader?> ObserveAsync(
-        EtcdClusterView view,
+        ClusterView view,
         ControlPlane controlPlane,
         bool mayMove,
         CancellationToken cancellationToken
@@ -43,7 +43,7 @@ internal sealed class MemberLatencyMonitor(
         // Discard old measurements after a gap, such as while another member was etcd's leader: they say nothing about the present.
         if (age > Interval * SlowMemberDetector.Sustained)
         {
-            _meter = new MemberLatencyCalculator();
+            _meter = new LatencyMeter();
             _samples.Clear();
         }
 
@@ -82,7 +82,7 @@ internal sealed class MemberLatencyMonitor(
             };
     }
 
-    private async Task<IReadOnlyList<EtcdMemberLatency>> MeasureAsync(EtcdClusterView view, CancellationToken cancellationToken)
+    private async Task<IReadOnlyList<EtcdMemberLatency>> MeasureAsync(ClusterView view, CancellationToken cancellationToken)
     {
         var voters = view
             .Voters.Where(voter => voter.Status is not null)

@@ -22,7 +22,7 @@ internal static class MemberRepairPlanner
     /// <param name="view">A view of all members.</param>
     /// <param name="comparison">The comparison of the voters that answer; null when a compaction prevented it.</param>
     /// <param name="given">The name or id of the member that the user declared wrong; null for none.</param>
-    public static MemberRepairStep Next(EtcdClusterView view, MemberHashComparison? comparison, string? given)
+    public static MemberRepairStep Next(ClusterView view, MemberHashComparison? comparison, string? given)
     {
         if (!view.IsLinearizable || view.Leader is not { } leader)
         {
@@ -42,7 +42,7 @@ internal static class MemberRepairPlanner
 
         var answering = view.Voters.Where(m => m.IsHealthy).ToList();
         var differing = answering.Where(m => comparison.Differing.Contains(m.Info.Display, StringComparer.Ordinal)).ToList();
-        var known = given is null ? null : view.Voters.FirstOrDefault(m => m.Info.Name == given || EtcdIdFormatter.ToText(m.Id) == given);
+        var known = given is null ? null : view.Voters.FirstOrDefault(m => m.Info.Name == given || MemberId.ToText(m.Id) == given);
         if (given is not null && known is null)
         {
             return new MemberRepairStep.Refuse(
@@ -80,7 +80,7 @@ internal static class MemberRepairPlanner
         return Removing(view, leader, known ?? differing.OrderBy(m => m.Id == leader.Id).ThenBy(m => m.Id).First(), differing, hasMajority);
     }
 
-    private static MemberRepairStep Equal(EtcdClusterView view, MemberHashComparison comparison, int answering, ObservedMember? given)
+    private static MemberRepairStep Equal(ClusterView view, MemberHashComparison comparison, int answering, ObservedMember? given)
     {
         if (given is not null)
         {
@@ -102,7 +102,7 @@ internal static class MemberRepairPlanner
     }
 
     private static MemberRepairStep Removing(
-        EtcdClusterView view,
+        ClusterView view,
         ObservedMember leader,
         ObservedMember wrong,
         List<ObservedMember> differing,
@@ -161,12 +161,12 @@ public abstract record MemberRepairStep
     /// <summary>Removes an etcd member whose data is wrong. etcd allows membership changes during a CORRUPT alarm.</summary>
     public sealed record Remove(ulong MemberId, string Name, string Reason) : MemberRepairStep
     {
-        public override string Text => $"remove {Name} ({Client.EtcdIdFormatter.ToText(MemberId)}): {Reason}";
+        public override string Text => $"remove {Name} ({Client.MemberId.ToText(MemberId)}): {Reason}";
     }
 
     /// <summary>Clears the CORRUPT alarm, because the remaining etcd members have the same data.</summary>
     public sealed record Disarm(EtcdAlarm Alarm, string Reason) : MemberRepairStep
     {
-        public override string Text => $"disarm the alarm {Alarm.Kind} of member {EtcdIdFormatter.ToText(Alarm.MemberId)}: {Reason}";
+        public override string Text => $"disarm the alarm {Alarm.Kind} of member {MemberId.ToText(Alarm.MemberId)}: {Reason}";
     }
 }

@@ -41,13 +41,11 @@ internal static class SlowMemberDetector
                     member with
                     {
                         IsSlow = Find(published?.Members ?? [], member.Id) is { IsSlow: true }
-                            ? samples
-                                .TakeLast(2)
-                                .Any(sample => Find(sample, member.Id)?.Milliseconds >= MemberLatencyCalculator.SlowMilliseconds / 2)
+                            ? samples.TakeLast(2).Any(sample => Find(sample, member.Id)?.Milliseconds >= LatencyMeter.SlowMilliseconds / 2)
                             : samples.Count >= 2
                                 && samples
                                     .TakeLast(2)
-                                    .All(sample => Find(sample, member.Id)?.Milliseconds >= MemberLatencyCalculator.SlowMilliseconds),
+                                    .All(sample => Find(sample, member.Id)?.Milliseconds >= LatencyMeter.SlowMilliseconds),
                     }
                 ),
         ];
@@ -60,13 +58,11 @@ internal static class SlowMemberDetector
         [.. measured.Select(stall => stall > measured.Min() * Advantage ? (int)stall.TotalMilliseconds : 0)];
 
     /// <summary>Whether etcd's leader stalled in the latest measurement, but not yet for long enough to transfer leadership.</summary>
-    public static bool BeginsToStall(EtcdClusterView view, IReadOnlyList<IReadOnlyList<EtcdMemberLatency>> samples) =>
+    public static bool BeginsToStall(ClusterView view, IReadOnlyList<IReadOnlyList<EtcdMemberLatency>> samples) =>
         view.Leader is { } leader
         && samples
             .Reverse()
-            .TakeWhile(sample =>
-                Find(sample, EtcdIdFormatter.ToText(leader.Id))?.StallMilliseconds >= MemberLatencyCalculator.SlowMilliseconds
-            )
+            .TakeWhile(sample => Find(sample, MemberId.ToText(leader.Id))?.StallMilliseconds >= LatencyMeter.SlowMilliseconds)
             .Count()
             is > 0
                 and < Sustained;
@@ -105,7 +101,7 @@ internal static class SlowMemberDetector
     /// <summary>The voter that should replace a slow etcd leader; null if the leader should stay.</summary>
     /// <param name="movedAt">When leadership was last moved for this reason.</param>
     public static ObservedMember? Successor(
-        EtcdClusterView view,
+        ClusterView view,
         IReadOnlyList<IReadOnlyList<EtcdMemberLatency>> samples,
         DateTimeOffset? movedAt,
         DateTimeOffset now
@@ -124,11 +120,10 @@ internal static class SlowMemberDetector
             : null;
     }
 
-    private static bool Outruns(int? candidate, int? leader) =>
-        leader >= MemberLatencyCalculator.SlowMilliseconds && candidate * Advantage <= leader;
+    private static bool Outruns(int? candidate, int? leader) => leader >= LatencyMeter.SlowMilliseconds && candidate * Advantage <= leader;
 
     private static int? Of(IReadOnlyList<EtcdMemberLatency> sample, ObservedMember member) =>
-        Find(sample, EtcdIdFormatter.ToText(member.Id))?.Milliseconds;
+        Find(sample, MemberId.ToText(member.Id))?.Milliseconds;
 
     private static EtcdMemberLatency? Find(IReadOnlyList<EtcdMemberLatency> sample, string id) =>
         sample.FirstOrDefault(member => member.Id == id);

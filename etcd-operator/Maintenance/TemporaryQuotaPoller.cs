@@ -15,7 +15,7 @@ public sealed class TemporaryQuotaPoller(EtcdClientPool pool, TimeProvider time)
 
     /// <param name="hasRoom">Whether a temporary quota is recorded for the caller's member.</param>
     /// <returns>The quota requests and the members' quotas; null if there is nothing to decide now.</returns>
-    public async Task<TemporaryQuotaState?> ObserveAsync(EtcdClusterView view, bool hasRoom, CancellationToken cancellationToken)
+    public async Task<TemporaryQuotaState?> ObserveAsync(ClusterView view, bool hasRoom, CancellationToken cancellationToken)
     {
         if (!hasRoom && view.Alarms.Count == 0 && _foundNoneAt is { } last && time.GetElapsedTime(last) < IntervalAtRest)
             return null;

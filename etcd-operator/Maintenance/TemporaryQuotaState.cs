@@ -13,11 +13,7 @@ namespace Cpctl.Etcd.Maintenance;
 /// <param name="View">The observed cluster, which must have a quorum.</param>
 /// <param name="Requests">The stored requests. The one with the largest quota applies, or the one that ends last in a tie.</param>
 /// <param name="Quotas">The quota with which each healthy member runs.</param>
-public sealed record TemporaryQuotaState(
-    EtcdClusterView View,
-    IReadOnlyList<TemporaryQuotaRequest> Requests,
-    IReadOnlyDictionary<ulong, long> Quotas
-)
+public sealed record TemporaryQuotaState(ClusterView View, IReadOnlyList<RoomRequest> Requests, IReadOnlyDictionary<ulong, long> Quotas)
 {
     /// <summary>Data below this percentage of the configured quota is small enough to end the temporary quota.</summary>
     public const int DataPercent = 75;
@@ -30,7 +26,7 @@ public sealed record TemporaryQuotaState(
     /// <summary>How long after a request expires the operator still waits for members to restart, as an agent may never do so.</summary>
     private static readonly TimeSpan RestartTimeout = TimeSpan.FromMinutes(15);
 
-    public TemporaryQuotaRequest? Request => Requests.MaxBy(request => (request.QuotaBytes, request.Until));
+    public RoomRequest? Request => Requests.MaxBy(request => (request.QuotaBytes, request.Until));
 
     public bool IsFull => View.Alarms.Any(alarm => alarm.Kind == EtcdAlarmKind.NoSpace);
 
@@ -40,7 +36,7 @@ public sealed record TemporaryQuotaState(
     /// <returns>The requests and quotas; null if there is nothing to decide or a member did not answer. The caller retries later.</returns>
     public static async Task<TemporaryQuotaState?> ObserveAsync(
         EtcdClientPool pool,
-        EtcdClusterView view,
+        ClusterView view,
         bool always,
         CancellationToken cancellationToken
     )
@@ -51,7 +47,7 @@ public sealed record TemporaryQuotaState(
         try
         {
             var roles = await pool.At(leader).RolesAsync(cancellationToken);
-            List<TemporaryQuotaRequest> requests = [.. roles.Select(TemporaryQuotaRequest.Parse).OfType<TemporaryQuotaRequest>()];
+            List<RoomRequest> requests = [.. roles.Select(RoomRequest.Parse).OfType<RoomRequest>()];
             if (requests.Count == 0 && !always)
                 return null;
 
@@ -81,7 +77,7 @@ public sealed record TemporaryQuotaState(
     /// </summary>
     public long? QuotaToRequest()
     {
-        if (Request is { } request && IsBelow(LargestFile, request.QuotaBytes, MaintenanceThresholds.EnoughRoomPercent))
+        if (Request is { } request && IsBelow(LargestFile, request.QuotaBytes, MaintenanceRules.EnoughRoomPercent))
             return request.QuotaBytes;
         if (!IsFull && IsBelow(LargestFile, Quotas.Values.Min(), FilePercent))
             return null;
@@ -94,7 +90,7 @@ public sealed record TemporaryQuotaState(
     /// The request that a restored member with a temporary quota must store, so that joining members use that quota too. A restore drops
     /// all stored requests. Null if no request is missing.
     /// </summary>
-    public TemporaryQuotaRequest? MissingRequest(ulong member, long ownQuota, DateTimeOffset now) =>
+    public RoomRequest? MissingRequest(ulong member, long ownQuota, DateTimeOffset now) =>
         Request is null
         && View.Voters.Count() == 1
         && ownQuota > 0
@@ -135,7 +131,7 @@ public sealed record TemporaryQuotaState(
             && IsBelow(voter.Status.DbSizeInUse, specQuota, DataPercent)
             && !memory.DefragmentedWithin(voter.Id, TimeSpan.FromMinutes(1))
         );
-        return DefragmentationPlanner.Next(View, [.. due], _ => "its data fits the quota again");
+        return Defragmentation.Next(View, [.. due], _ => "its data fits the quota again");
     }
 
     private static bool IsBelow(long size, long quota, int percent) => size <= quota / 100 * percent;
@@ -144,7 +140,7 @@ public sealed record TemporaryQuotaState(
     {
         var running = Quotas[member];
         var isNeeded = IsFull || Request?.Until > now;
-        var isTight = !IsBelow(LargestFile, running, MaintenanceThresholds.EnoughRoomPercent);
+        var isTight = !IsBelow(LargestFile, running, MaintenanceRules.EnoughRoomPercent);
         if (Request is { } request && request.QuotaBytes > running && (isNeeded || isTight))
             return request.QuotaBytes;
 

@@ -25,12 +25,8 @@ public sealed class BootstrapMemberReplacement(
     /// <exception cref="TimeoutException">The replacement takes too long; the operator will finish it.</exception>
     public async Task RunAsync(Func<Task> leaveTemporary, CancellationToken cancellationToken)
     {
-        using var pool = new EtcdClientPool(credentials, MembershipReconciler.Timeouts);
-        var (observer, executor, history) = (
-            new EtcdClusterObserver(pool),
-            new MembershipExecutor(pool, time),
-            new MemberStateTracker(time)
-        );
+        using var pool = new EtcdClientPool(credentials, MembershipRound.Timeouts);
+        var (observer, executor, history) = (new ClusterObserver(pool), new MembershipExecutor(pool, time), new MemberStateTracker(time));
         var own = new JoinOrLeaveRequest(nodeName, peerUrl, WantsToJoin: false, WantsToLeave: false, MemberId: null);
         var requests = new MembershipRequests([own], BootstrapMayGo: false);
         var started = time.GetTimestamp();
@@ -74,7 +70,7 @@ public sealed class BootstrapMemberReplacement(
     /// <summary>
     /// Whether a step is part of replacing the bootstrap member. Other steps are left to the operator, which alone knows all nodes.
     /// </summary>
-    private static bool IsPartOfIt(MembershipStep step, EtcdClusterView view) =>
+    private static bool IsPartOfIt(MembershipStep step, ClusterView view) =>
         step is MembershipStep.Promote or MembershipStep.MoveLeader
         || (step is MembershipStep.RemoveVoter remove && MemberRemovalPlanner.IsBootstrap(view.Find(remove.MemberId)!));
 }

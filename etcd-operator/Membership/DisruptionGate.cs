@@ -20,18 +20,18 @@ public static class DisruptionGate
     }
 
     /// <summary>Decides whether an operation may disrupt its control-plane node now.</summary>
-    public static DisruptionCheckResult Decide(DisruptionInputs state, DisruptionRequest claim)
+    public static GateDecision Decide(DisruptionInputs state, DisruptionRequest claim)
     {
         if (!NeedsGrant(state, claim))
-            return DisruptionCheckResult.Allow($"{claim.Node} is already down");
+            return GateDecision.Allow($"{claim.Node} is already down");
 
         var holder = state.Record.Holder?.Claim;
         var holds = claim.Continues(holder);
         if (holder is not null && !holds && !Supersedes(claim, holder))
-            return DisruptionCheckResult.Refuse($"{holder.Node} holds the grant for {holder.Reason}", DisruptionDenialReason.GrantHeld);
+            return GateDecision.Refuse($"{holder.Node} holds the grant for {holder.Reason}", DisruptionBlocker.GrantHeld);
 
         return (!holds || state.Record.IsOverdue(claim)) && Ahead(state, claim, UrgencyOf(state, claim)) is { } first
-            ? DisruptionCheckResult.Refuse($"{first.Node} goes first, for {first.Reason}", DisruptionDenialReason.GrantHeld)
+            ? GateDecision.Refuse($"{first.Node} goes first, for {first.Reason}", DisruptionBlocker.GrantHeld)
             : ByQuorum(state, claim);
     }
 
@@ -39,7 +39,7 @@ public static class DisruptionGate
     /// Decides whether an operation may disrupt its node. Also returns the state to store, which lists the operation as approved or
     /// waiting.
     /// </summary>
-    public static (DisruptionCheckResult Decision, DisruptionGateState Record) Ask(DisruptionInputs state, DisruptionRequest claim)
+    public static (GateDecision Decision, DisruptionGateState Record) Ask(DisruptionInputs state, DisruptionRequest claim)
     {
         var decision = Decide(state, claim);
         return (
@@ -115,21 +115,21 @@ public static class DisruptionGate
         : claim.Operation is DisruptionKinds.Removal or DisruptionKinds.Repair or DisruptionKinds.Restore ? DisruptionPriority.Recovery
         : DisruptionPriority.Routine;
 
-    private static DisruptionCheckResult ByQuorum(DisruptionInputs state, DisruptionRequest claim)
+    private static GateDecision ByQuorum(DisruptionInputs state, DisruptionRequest claim)
     {
         var view = state.View.WithPublishedStatus(state.Facts.Published);
         if (!claim.StopsEtcd)
-            return DisruptionCheckResult.Allow("etcd does not restart");
+            return GateDecision.Allow("etcd does not restart");
 
         if (claim.Operation == DisruptionKinds.Restore)
-            return DisruptionCheckResult.Allow("a restore replaces every member");
+            return GateDecision.Allow("a restore replaces every member");
 
         if (claim.Operation == DisruptionKinds.Defragmentation && view.Alarms.Any(alarm => alarm.Kind == EtcdAlarmKind.NoSpace))
-            return DisruptionCheckResult.Allow("writes have stopped already, because the database is full");
+            return GateDecision.Allow("writes have stopped already, because the database is full");
 
         var others = view.Voters.Where(voter => voter.IsHealthy && voter.Info.Name != claim.Node);
         if (others.FirstOrDefault(voter => state.Facts.ShuttingDown.Contains(voter.Info.Name, StringComparer.Ordinal)) is { } leaving)
-            return DisruptionCheckResult.Refuse($"{leaving.Info.Name} is shutting down");
+            return GateDecision.Refuse($"{leaving.Info.Name} is shutting down");
 
         // Use id 0 for a node without an etcd member. No member has that id, so the quorum rules see its restart as harmless.
         var member = claim.MemberIn(view)?.Id ?? 0;
@@ -146,10 +146,10 @@ public static class DisruptionGate
     /// Returns the state to store when an operation must wait before it disrupts its node. To keep writes rare, an existing queue entry is
     /// updated only when it is due for renewal or the kind of wait has changed.
     /// </summary>
-    private static DisruptionGateState Refused(DisruptionInputs state, DisruptionRequest claim, DisruptionCheckResult decision)
+    private static DisruptionGateState Refused(DisruptionInputs state, DisruptionRequest claim, GateDecision decision)
     {
         var record = state.Record;
-        var isQueued = decision.Rule == DisruptionDenialReason.GrantHeld;
+        var isQueued = decision.Rule == DisruptionBlocker.GrantHeld;
         var known = record.Waiting.FirstOrDefault(ticket => claim.Continues(ticket.Claim));
         if (known is { IsDueForRenewal: false } && known.IsQueued == isQueued)
             return record;

@@ -124,7 +124,7 @@ public sealed record DisruptionQueueEntry(DisruptionRequest Claim, DateTimeOffse
 /// <param name="Record">The operations that disrupt a node or wait to do so, without expired entries.</param>
 /// <param name="View">The members, observed after the record was read.</param>
 /// <param name="Now">The time to write into new and renewed entries.</param>
-public sealed record DisruptionInputs(DisruptionGateState Record, EtcdClusterView View, DateTimeOffset Now)
+public sealed record DisruptionInputs(DisruptionGateState Record, ClusterView View, DateTimeOffset Now)
 {
     public DisruptionApiInputs Facts { get; init; } = DisruptionApiInputs.None;
 }

@@ -40,7 +40,7 @@ public sealed record DisruptionRequest(string Node, string Operation, string Id,
 
     /// <summary>Creates an operation's request for permission to disrupt the node of an etcd member.</summary>
     public static DisruptionRequest Of(ObservedMember member, string operation) =>
-        new(member.Info.Display, operation, EtcdIdFormatter.ToText(member.Id));
+        new(member.Info.Display, operation, MemberId.ToText(member.Id));
 
     /// <summary>
     /// Whether both disruption requests belong to the same operation on the same node. Ids are ignored for work that an agent carries out,
@@ -52,5 +52,5 @@ public sealed record DisruptionRequest(string Node, string Operation, string Id,
     public bool IsSameRequest(DisruptionRequest? other) => Continues(other) && other!.Id == Id;
 
     /// <summary>Finds the node's etcd member; null if it has none.</summary>
-    public ObservedMember? MemberIn(EtcdClusterView view) => view.Members.FirstOrDefault(member => member.Info.Display == Node);
+    public ObservedMember? MemberIn(ClusterView view) => view.Members.FirstOrDefault(member => member.Info.Display == Node);
 }

@@ -12,7 +12,7 @@ internal static class DowngradePlanner
     /// <param name="view">Linearizable, with a leader.</param>
     /// <param name="wanted">The etcd release that every node should run; null while that is unknown.</param>
     /// <returns>Null when no etcd downgrade has to be enabled or cancelled.</returns>
-    public static MembershipStep? Next(EtcdClusterView view, ReleaseVersion? wanted)
+    public static MembershipStep? Next(ClusterView view, ReleaseVersion? wanted)
     {
         if (wanted is null)
             return null;
@@ -42,7 +42,7 @@ internal static class DowngradePlanner
     /// etcd release, which can't read unconverted data.
     /// </summary>
     /// <returns><paramref name="add"/>, or why it waits.</returns>
-    public static MembershipStep Before(MembershipStep.AddLearner add, EtcdClusterView view, ReleaseVersion? wanted) =>
+    public static MembershipStep Before(MembershipStep.AddLearner add, ClusterView view, ReleaseVersion? wanted) =>
         wanted is null || view.IsReadableBy(wanted)
             ? add
             : new MembershipStep.Wait($"{add.NodeName} joins when the members have prepared their data for etcd {wanted}");

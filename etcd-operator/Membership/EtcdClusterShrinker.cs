@@ -8,7 +8,7 @@ namespace Cpctl.Etcd.Membership;
 /// <param name="peerUrl">The peer URL that identifies that member in the member list.</param>
 public sealed class EtcdClusterShrinker(EtcdClientPool pool, string clientUrl, string peerUrl)
 {
-    private readonly EtcdClusterObserver _observer = new(pool);
+    private readonly ClusterObserver _observer = new(pool);
 
     /// <returns>The step taken towards a one-member etcd cluster, or why none could be taken.</returns>
     /// <exception cref="EtcdException">The step was rejected or its outcome is unknown; observe the cluster again.</exception>

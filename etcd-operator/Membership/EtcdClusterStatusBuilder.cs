@@ -13,17 +13,12 @@ public static class EtcdClusterStatusBuilder
     /// <param name="nodes">Supplies names for members that have not started; empty when the nodes are unknown.</param>
     /// <param name="knownEpoch">The highest epoch (count of restores and recoveries) that the caller knows.</param>
     /// <param name="pending">The reason why a membership change is waiting; null for none.</param>
-    public static EtcdClusterStatus Of(
-        EtcdClusterView view,
-        IReadOnlyList<ControlPlaneNode> nodes,
-        long? knownEpoch,
-        string? pending = null
-    ) =>
+    public static EtcdClusterStatus Of(ClusterView view, IReadOnlyList<ControlPlaneNode> nodes, long? knownEpoch, string? pending = null) =>
         new()
         {
             Pending = pending,
             SetByHand = view.SetByHand,
-            ClusterId = EtcdIdFormatter.ToText(view.ClusterId),
+            ClusterId = MemberId.ToText(view.ClusterId),
 
             // Take the highest epoch (count of restores and recoveries), because an agent that missed a restore reports a lower one.
             Epoch = nodes.Select(n => n.Status?.Etcd?.Epoch).Append(knownEpoch).Max(),
@@ -31,7 +26,7 @@ public static class EtcdClusterStatusBuilder
             [
                 .. view
                     .Alarms.OrderBy(a => a.MemberId)
-                    .Select(a => new EtcdAlarmStatus { Kind = a.Kind.ToString(), MemberId = EtcdIdFormatter.ToText(a.MemberId) }),
+                    .Select(a => new EtcdAlarmStatus { Kind = a.Kind.ToString(), MemberId = MemberId.ToText(a.MemberId) }),
             ],
             Members =
             [
@@ -53,11 +48,11 @@ public static class EtcdClusterStatusBuilder
         return new JsonObject { ["status"] = new JsonObject { ["etcd"] = etcd } };
     }
 
-    public static EtcdMemberStatus Of(ObservedMember member, EtcdClusterView view) =>
+    public static EtcdMemberStatus Of(ObservedMember member, ClusterView view) =>
         new()
         {
             Name = member.Info.Name,
-            Id = EtcdIdFormatter.ToText(member.Id),
+            Id = MemberId.ToText(member.Id),
             PeerURLs = member.Info.PeerUrls,
             ClientURLs = member.Info.ClientUrls,
             IsLearner = member.IsLearner,

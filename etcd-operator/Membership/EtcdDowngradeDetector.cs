@@ -17,7 +17,7 @@ internal sealed class EtcdDowngradeDetector(EtcdClientPool pool, TimeProvider ti
     private (string? Target, long At)? _last;
 
     /// <returns>The release that etcd is set to downgrade to, or null for none. If etcd can't be queried, the previous result.</returns>
-    public async Task<string?> ObserveAsync(EtcdClusterView view, CancellationToken cancellationToken)
+    public async Task<string?> ObserveAsync(ClusterView view, CancellationToken cancellationToken)
     {
         // Postpone the check while a voter runs 3.6 or later: once all are back on 3.5, etcd takes some seconds to end the downgrade.
         if (view.Voters.Any(voter => voter.Status?.Storage is not null))

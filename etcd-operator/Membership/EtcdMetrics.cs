@@ -58,7 +58,7 @@ public sealed class EtcdMetrics
     );
 
     private readonly Counter<double> _changes;
-    private volatile EtcdClusterView? _view;
+    private volatile ClusterView? _view;
     private ulong _leader;
 
     public EtcdMetrics(Meter meter)
@@ -86,7 +86,7 @@ public sealed class EtcdMetrics
     [Healthy, Voter, Leader, Size, SizeInUse, Lag, Quorum, Alarms, LeaderChanges];
 
     /// <summary>Records the latest observation of the members.</summary>
-    public void Record(EtcdClusterView view)
+    public void Record(ClusterView view)
     {
         _view = view;
         if (view.Leader is { } leader && leader.Id != _leader)
@@ -96,11 +96,11 @@ public sealed class EtcdMetrics
         }
     }
 
-    private void Members(Meter meter, MetricDefinition metric, Func<ObservedMember, EtcdClusterView, double?> value) =>
+    private void Members(Meter meter, MetricDefinition metric, Func<ObservedMember, ClusterView, double?> value) =>
         metric.Observe(meter, () =>
             from member in _view?.Members ?? []
             let current = value(member, _view!)
             where current is not null
-            select metric.Of(current.Value, member.Info.HasStarted ? member.Info.Name : EtcdIdFormatter.ToText(member.Id))
+            select metric.Of(current.Value, member.Info.HasStarted ? member.Info.Name : MemberId.ToText(member.Id))
         );
 }

@@ -14,6 +14,6 @@ public interface IDisruptionGateStore
     /// <exception cref="IOException">The write was refused, or its outcome is unknown.</exception>
     Task<bool> SwapAsync(byte[] record, long revision, CancellationToken cancellationToken);
 
-    /// <inheritdoc cref="EtcdClusterObserver.ObserveAsync(IReadOnlyCollection{string}, CancellationToken)"/>
-    Task<EtcdClusterView> ObserveAsync(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken);
+    /// <inheritdoc cref="ClusterObserver.ObserveAsync(IReadOnlyCollection{string}, CancellationToken)"/>
+    Task<ClusterView> ObserveAsync(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken);
 }

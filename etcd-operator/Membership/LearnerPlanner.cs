@@ -6,7 +6,7 @@ namespace Cpctl.Etcd.Membership;
 /// <summary>Decides whether to promote a learner, wait for it or remove it.</summary>
 internal static class LearnerPlanner
 {
-    internal static MembershipStep? Next(EtcdClusterView view, MembershipRequests requests, MemberTimestamps clock, MembershipLimits limits)
+    internal static MembershipStep? Next(ClusterView view, MembershipRequests requests, MemberTimestamps clock, MembershipLimits limits)
     {
         if (view.Learners.FirstOrDefault() is not { } learner)
             return null;
@@ -48,7 +48,7 @@ internal static class LearnerPlanner
     }
 
     private static MembershipStep Answering(
-        EtcdClusterView view,
+        ClusterView view,
         ObservedMember learner,
         JoinOrLeaveRequest request,
         MemberTimestamps clock,
@@ -72,7 +72,7 @@ internal static class LearnerPlanner
         }
 
         return learner.IsHealthy
-            ? new MembershipStep.Promote(learner.Id, learner.Info.HasStarted ? learner.Info.Name : EtcdIdFormatter.ToText(learner.Id))
+            ? new MembershipStep.Promote(learner.Id, learner.Info.HasStarted ? learner.Info.Name : MemberId.ToText(learner.Id))
             : new MembershipStep.Wait($"the learner of {request.NodeName} is unhealthy: {learner.Problem}");
     }
 }

@@ -11,7 +11,7 @@ internal static class ManualEtcdChangesRule
 {
     /// <param name="requests">The requests of all control-plane nodes.</param>
     /// <param name="downgradeTo">The release that the cluster is to go back to; null when no downgrade is enabled.</param>
-    public static IReadOnlyList<string> Of(EtcdClusterView view, MembershipRequests requests, string? downgradeTo)
+    public static IReadOnlyList<string> Of(ClusterView view, MembershipRequests requests, string? downgradeTo)
     {
         // Report nothing without a quorum (the member list may be stale) or before any node is known (all members would look foreign).
         if (!view.IsLinearizable || requests.Nodes.Count == 0)
@@ -23,7 +23,7 @@ internal static class ManualEtcdChangesRule
 
         foreach (var member in view.Members.Where(m => m.Info.Name != MembershipRequests.BootstrapName).OrderBy(m => m.Id))
         {
-            var id = EtcdIdFormatter.ToText(member.Id);
+            var id = MemberId.ToText(member.Id);
             if (requests.Of(member, view) is not { } request)
             {
                 found.Add(

@@ -5,7 +5,7 @@ namespace Cpctl.Etcd.Membership;
 /// <summary>Decides which node joins the etcd cluster next.</summary>
 internal static class MemberJoinPlanner
 {
-    internal static MembershipStep? Next(EtcdClusterView view, MembershipRequests requests, MemberTimestamps clock, MembershipLimits limits)
+    internal static MembershipStep? Next(ClusterView view, MembershipRequests requests, MemberTimestamps clock, MembershipLimits limits)
     {
         var joining = requests
             .Nodes.Where(w => w is { WantsToJoin: true, WantsToLeave: false } && view.FindByPeerUrl(w.PeerUrl) is null)
@@ -38,7 +38,7 @@ internal static class MemberJoinPlanner
     /// Returns a leadership transfer or a wait if the etcd leader's data differs from other members'; null if a node may join. A new
     /// learner copies the leader's data, which could give wrong data a majority.
     /// </summary>
-    private static MembershipStep? Source(EtcdClusterView view, string joining)
+    private static MembershipStep? Source(ClusterView view, string joining)
     {
         if (view.Leader is not { } leader || !view.IsDiffering(leader))
             return null;
@@ -59,7 +59,7 @@ internal static class MemberJoinPlanner
     /// <summary>
     /// Returns a wait step if a node that lost its etcd data can't rejoin until its old member is removed; otherwise null.
     /// </summary>
-    private static MembershipStep.Wait? Returning(EtcdClusterView view, MembershipRequests requests)
+    private static MembershipStep.Wait? Returning(ClusterView view, MembershipRequests requests)
     {
         var returning = requests.Nodes.FirstOrDefault(w =>
             w is { WantsToJoin: true, WantsToLeave: false }

@@ -8,7 +8,7 @@ namespace Cpctl.Etcd.Membership;
 /// </summary>
 internal static class MemberRemovalPlanner
 {
-    internal static MembershipStep? Next(EtcdClusterView view, MembershipRequests requests, MemberTimestamps clock, MembershipLimits limits)
+    internal static MembershipStep? Next(ClusterView view, MembershipRequests requests, MemberTimestamps clock, MembershipLimits limits)
     {
         MembershipStep? wait = null;
         foreach (var member in view.Voters.OrderBy(m => m.IsHealthy).ThenBy(m => m.Id))
@@ -34,14 +34,14 @@ internal static class MemberRemovalPlanner
     /// At that stage the API server still writes directly to the leader, so a write during the transfer is rejected at once. Later, a write
     /// could go through a follower, be lost in the transfer, and fail only after seven seconds.
     /// </summary>
-    private static MembershipStep.MoveLeader? FromBootstrap(EtcdClusterView view) =>
+    private static MembershipStep.MoveLeader? FromBootstrap(ClusterView view) =>
         view.Leader is { } leader && IsBootstrap(leader) && view.SuccessorOf(leader.Id) is { } successor
             ? new(leader.Id, successor.Id, "the temporary member leaves soon")
             : null;
 
     private static string? ReasonToLeave(
         ObservedMember member,
-        EtcdClusterView view,
+        ClusterView view,
         MembershipRequests requests,
         MemberTimestamps clock,
         MembershipLimits limits
@@ -75,7 +75,7 @@ internal static class MemberRemovalPlanner
     /// </summary>
     private static MembershipStep.Wait? Drains(
         ObservedMember member,
-        EtcdClusterView view,
+        ClusterView view,
         MembershipRequests requests,
         MemberTimestamps clock,
         MembershipLimits limits
@@ -84,7 +84,7 @@ internal static class MemberRemovalPlanner
             ? new MembershipStep.Wait($"the API server of {request.NodeName} must stop before its etcd member is removed")
             : null;
 
-    private static MembershipStep Remove(EtcdClusterView view, MembershipRequests requests, ObservedMember member, string reason)
+    private static MembershipStep Remove(ClusterView view, MembershipRequests requests, ObservedMember member, string reason)
     {
         if (QuorumRules.MayRemove(view, member.Id) is { IsAllowed: false } refusal)
             return new MembershipStep.Wait($"{refusal.Reason} ({reason})");
@@ -104,7 +104,7 @@ internal static class MemberRemovalPlanner
     /// Builds the request for permission to disrupt a node, which the removal of a voter needs; null for other steps. Also null for the
     /// temporary bootstrap member, which is removed before any other operation can run.
     /// </summary>
-    internal static DisruptionRequest? ClaimOf(MembershipStep step, EtcdClusterView view) =>
+    internal static DisruptionRequest? ClaimOf(MembershipStep step, ClusterView view) =>
         step is MembershipStep.RemoveVoter remove && view.Find(remove.MemberId) is { } member && !IsBootstrap(member)
             ? DisruptionRequest.Of(member, DisruptionKinds.Removal)
             : null;

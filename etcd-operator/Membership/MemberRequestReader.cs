@@ -7,7 +7,7 @@ namespace Cpctl.Etcd.Membership;
 /// <summary>Reads the nodes' requests to join or leave etcd from their ControlPlaneNode objects.</summary>
 internal static class MemberRequestReader
 {
-    internal static MembershipRequests Read(IEnumerable<ControlPlaneNode> nodes, EtcdClusterView view)
+    internal static MembershipRequests Read(IEnumerable<ControlPlaneNode> nodes, ClusterView view)
     {
         var controlPlane = ControlPlaneNodesOf(nodes);
         return new MembershipRequests([.. controlPlane.Select(ToRequest)], BootstrapMayGo(controlPlane, view));
@@ -24,7 +24,7 @@ internal static class MemberRequestReader
             EtcdUrls.Peer(node),
             etcd?.WantsToJoin ?? false,
             node.Spec.Leave == true || etcd?.WantsToLeave == true,
-            EtcdIdFormatter.TryParse(etcd?.MemberId, out var id) ? id : null
+            MemberId.TryParse(etcd?.MemberId, out var id) ? id : null
         )
         {
             HasUnconfirmedAddress = node.Status?.Address is { Length: > 0 } address && address != node.Spec.Ip,
@@ -37,7 +37,7 @@ internal static class MemberRequestReader
     /// Whether the temporary etcd member of the first install can be removed. The first API server uses it until its node runs a
     /// control-plane revision successfully, and uses the node's own member after that.
     /// </summary>
-    private static bool BootstrapMayGo(List<ControlPlaneNode> nodes, EtcdClusterView view)
+    private static bool BootstrapMayGo(List<ControlPlaneNode> nodes, ClusterView view)
     {
         var bootstrap = view.Voters.FirstOrDefault(MemberRemovalPlanner.IsBootstrap);
         if (bootstrap is null)

@@ -14,7 +14,7 @@ internal sealed class MemberStateTracker(TimeProvider time)
     private readonly HashSet<string> _nodeUrls = new(StringComparer.OrdinalIgnoreCase);
     private readonly Dictionary<string, DateTimeOffset> _failedJoins = new(StringComparer.OrdinalIgnoreCase);
 
-    public MemberTimestamps Observe(EtcdClusterView view, MembershipRequests? requests = null)
+    public MemberTimestamps Observe(ClusterView view, MembershipRequests? requests = null)
     {
         var now = time.GetUtcNow();
         Update(_learners, view.Learners.Select(m => m.Id), now);

@@ -88,8 +88,8 @@ public sealed class MembershipController : IController
     {
         await _controlPlanes.WaitForSyncAsync(cancellationToken);
         await _nodes.WaitForSyncAsync(cancellationToken);
-        using var pool = new EtcdClientPool(_credentials, MembershipReconciler.Timeouts);
-        var round = new MembershipReconciler(_client, _events, pool, _options.Limits, _time, _logger);
+        using var pool = new EtcdClientPool(_credentials, MembershipRound.Timeouts);
+        var round = new MembershipRound(_client, _events, pool, _options.Limits, _time, _logger);
         await new PeriodicLoop(Name, _time) { Limit = RoundLimit, Pause = PauseAsync }.RunAsync(RoundAsync, cancellationToken);
 
         async Task<TimeSpan> RoundAsync(CancellationToken token)

@@ -9,7 +9,7 @@ internal sealed class MembershipExecutor(EtcdClientPool pool, TimeProvider time)
     private readonly ReplicationProbe _proof = new(pool, time);
 
     /// <exception cref="EtcdException">The step was rejected or its outcome is unknown; observe the cluster again.</exception>
-    internal async Task ExecuteAsync(EtcdClusterView view, MembershipStep step, CancellationToken cancellationToken)
+    internal async Task ExecuteAsync(ClusterView view, MembershipStep step, CancellationToken cancellationToken)
     {
         switch (step)
         {
@@ -49,7 +49,7 @@ internal sealed class MembershipExecutor(EtcdClientPool pool, TimeProvider time)
     /// Picks the etcd member to which a voter's removal is sent. etcd refuses a removal until its members have been connected for five
     /// seconds, which would delay a first install. The temporary bootstrap member skips that check, so it removes itself.
     /// </summary>
-    private EtcdMemberClient Remover(EtcdClusterView view, ObservedMember leaving) =>
+    private EtcdMemberClient Remover(ClusterView view, ObservedMember leaving) =>
         leaving.IsHealthy && MemberRemovalPlanner.IsBootstrap(leaving) ? At(leaving) : Leader(view);
 
     private EtcdMemberClient At(ObservedMember member) => pool.At(member.Info.ClientUrl!);
@@ -58,6 +58,6 @@ internal sealed class MembershipExecutor(EtcdClientPool pool, TimeProvider time)
     /// The client of etcd's leader; steps are only decided when a leader is known. Followers would forward most requests, but before 3.5.28
     /// not a promotion when authentication is enabled.
     /// </summary>
-    private EtcdMemberClient Leader(EtcdClusterView view) =>
+    private EtcdMemberClient Leader(ClusterView view) =>
         At(view.Leader ?? throw new InvalidOperationException("a step was decided without a leader"));
 }

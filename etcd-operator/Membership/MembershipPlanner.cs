@@ -9,7 +9,7 @@ namespace Cpctl.Etcd.Membership;
 internal static class MembershipPlanner
 {
     public static MembershipStep Next(
-        EtcdClusterView view,
+        ClusterView view,
         MembershipRequests requests,
         MemberTimestamps clock,
         MembershipLimits? limits = null

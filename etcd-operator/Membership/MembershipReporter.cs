@@ -21,7 +21,7 @@ internal sealed partial class MembershipReporter(IKubernetesClient client, Event
     private (string WithoutDetails, string Reason, long Since)? _pending;
 
     internal async Task StatusAsync(
-        EtcdClusterView view,
+        ClusterView view,
         MembershipStep next,
         ControlPlane controlPlane,
         IReadOnlyList<ControlPlaneNode> nodes,

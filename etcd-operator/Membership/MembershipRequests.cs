@@ -10,7 +10,7 @@ public sealed record MembershipRequests(IReadOnlyList<JoinOrLeaveRequest> Nodes,
 {
     /// <summary>
     /// Whether ControlPlaneNode objects may be missing because their CRD was just recreated; see
-    /// <see cref="ControlPlaneNodeCrdAgeTracker"/>.
+    /// <see cref="NodeCrdAge"/>.
     /// </summary>
     public bool MayLackNodes { get; init; }
 
@@ -24,7 +24,7 @@ public sealed record MembershipRequests(IReadOnlyList<JoinOrLeaveRequest> Nodes,
     /// Finds the request of the node that an etcd member belongs to; null if there is none. The member id that a node reports is matched
     /// first. The peer URL is the fallback, unless that node reports the id of another current member.
     /// </summary>
-    internal JoinOrLeaveRequest? Of(ObservedMember member, EtcdClusterView view) =>
+    internal JoinOrLeaveRequest? Of(ObservedMember member, ClusterView view) =>
         Nodes.FirstOrDefault(request => request.MemberId == member.Id)
         ?? Nodes.FirstOrDefault(request =>
             member.Info.HasPeerUrl(request.PeerUrl) && (request.MemberId is not { } other || view.Find(other) is null)

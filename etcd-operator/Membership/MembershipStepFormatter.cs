@@ -11,9 +11,8 @@ internal static class MembershipStepFormatter
             MembershipStep.AddLearner s => $"added {s.NodeName} ({s.PeerUrl}) as a learner",
             MembershipStep.UpdatePeerUrl s => $"changed the peer URL of {s.Name} to {s.PeerUrl}",
             MembershipStep.Promote s => $"promoted {s.Name} to voter",
-            MembershipStep.MoveLeader s =>
-                $"moved leadership from {EtcdIdFormatter.ToText(s.From)} to {EtcdIdFormatter.ToText(s.To)}: {s.Reason}",
-            MembershipStep.RemoveStaleLearner s => $"removed learner {EtcdIdFormatter.ToText(s.MemberId)}: {s.Reason}",
+            MembershipStep.MoveLeader s => $"moved leadership from {MemberId.ToText(s.From)} to {MemberId.ToText(s.To)}: {s.Reason}",
+            MembershipStep.RemoveStaleLearner s => $"removed learner {MemberId.ToText(s.MemberId)}: {s.Reason}",
             MembershipStep.RemoveVoter s => $"removed voter {s.Name}: {s.Reason}",
             MembershipStep.EnableDowngrade s => $"enabled the downgrade to {s.To}",
             MembershipStep.CancelDowngrade s => $"cancelled the downgrade to {s.To.Major}.{s.To.Minor}: {s.Reason}",

@@ -8,7 +8,7 @@ namespace Cpctl.Etcd.Membership;
 /// </summary>
 internal static class PeerUrlPlanner
 {
-    internal static MembershipStep? Next(EtcdClusterView view, MembershipRequests requests)
+    internal static MembershipStep? Next(ClusterView view, MembershipRequests requests)
     {
         MembershipStep? wait = null;
         foreach (var request in requests.Nodes.OrderBy(request => request.NodeName, StringComparer.Ordinal))

@@ -9,7 +9,7 @@ namespace Cpctl.Etcd.Membership;
 public abstract record ShrinkToSingleMemberStep
 {
     /// <param name="own">The id of this node's etcd member, the only one that stays.</param>
-    public static ShrinkToSingleMemberStep Next(EtcdClusterView view, ulong own)
+    public static ShrinkToSingleMemberStep Next(ClusterView view, ulong own)
     {
         if (!view.IsLinearizable)
             return new Wait(view.Problem ?? "no majority answers");

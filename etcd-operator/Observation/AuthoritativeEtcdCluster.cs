@@ -49,8 +49,8 @@ public sealed record AuthoritativeEtcdCluster(ulong? ClusterId, long Epoch, IRea
     /// the choice may since have booted with its old etcd.
     /// </summary>
     /// <returns>The view, or an unknown view when it belongs to another cluster.</returns>
-    public EtcdClusterView Of(EtcdClusterView view) =>
+    public ClusterView Of(ClusterView view) =>
         view.Members.Count == 0 || (ClusterId is { } chosen ? view.ClusterId == chosen : Epoch <= FirstEpoch)
             ? view
-            : EtcdClusterView.Unknown(ClusterId is null ? $"no cluster of epoch {Epoch} answers" : "a cluster of another epoch answers");
+            : ClusterView.Unknown(ClusterId is null ? $"no cluster of epoch {Epoch} answers" : "a cluster of another epoch answers");
 }

@@ -21,8 +21,8 @@ public sealed class ClusterEpochProbe(EtcdClientPool pool, TimeProvider time)
     /// for other clusters while members of the caller's cluster answer at all endpoints, because no other can exist then. Parameters and
     /// exceptions are those of <see cref="ProbeAsync"/>.
     /// </summary>
-    public async Task<(AuthoritativeEtcdCluster Choice, EtcdClusterView View)> ObserveAsync(
-        EtcdClusterObserver observer,
+    public async Task<(AuthoritativeEtcdCluster Choice, ClusterView View)> ObserveAsync(
+        ClusterObserver observer,
         IReadOnlyCollection<string> endpoints,
         ulong? own,
         long epoch,
@@ -41,7 +41,7 @@ public sealed class ClusterEpochProbe(EtcdClientPool pool, TimeProvider time)
     /// <summary>
     /// Whether a member of the caller's cluster answered at every endpoint. The loopback URL is skipped: it duplicates this node's URL.
     /// </summary>
-    internal static bool IsAlone(EtcdClusterView view, IEnumerable<string> endpoints, ulong? own) =>
+    internal static bool IsAlone(ClusterView view, IEnumerable<string> endpoints, ulong? own) =>
         view.IsLinearizable
         && view.ClusterId == own
         && endpoints.All(endpoint =>

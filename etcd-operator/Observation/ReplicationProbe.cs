@@ -20,12 +20,12 @@ internal sealed class ReplicationProbe(EtcdClientPool pool, TimeProvider time)
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(20);
 
     /// <exception cref="EtcdException">The test write failed or was not replicated; no voter may be removed.</exception>
-    internal async Task RunAsync(EtcdClusterView view, ulong leaving, CancellationToken cancellationToken)
+    internal async Task RunAsync(ClusterView view, ulong leaving, CancellationToken cancellationToken)
     {
         var rest = view.Voters.Where(m => m.Id != leaving && m.IsHealthy).Select(m => pool.At(m.Info.ClientUrl!)).ToList();
         var value = string.Create(
             CultureInfo.InvariantCulture,
-            $"without {EtcdIdFormatter.ToText(leaving)} {time.GetUtcNow():O} {Guid.NewGuid():N}"
+            $"without {MemberId.ToText(leaving)} {time.GetUtcNow():O} {Guid.NewGuid():N}"
         );
         var revision = await rest[0].PutAsync(Key, Encoding.UTF8.GetBytes(value), cancellationToken);
         await Task.WhenAll(rest.Select(m => SeeAsync(m, revision, cancellationToken)));

@@ -71,7 +71,7 @@ public sealed class RunningEtcdMemberScanner(EtcdClientPool pool)
         using var limit = new TimeoutToken(ConnectLimit, cancellationToken);
         try
         {
-            await NetworkConnector.Current.ProbeAsync(address.IdnHost, address.Port, tls: null, limit.Token);
+            await Network.Current.ProbeAsync(address.IdnHost, address.Port, tls: null, limit.Token);
             return true;
         }
         catch (Exception e) when (e is SocketException or OperationCanceledException && !cancellationToken.IsCancellationRequested)

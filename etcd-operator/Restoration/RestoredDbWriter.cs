@@ -28,7 +28,7 @@ internal sealed class RestoredDbWriter : IBoltVisitor
     private readonly List<string> _leftOut = [];
     private string _bucket = "";
 
-    private RestoredDbWriter(BoltWriter writer, LiveKeyIndex present, RevisionBumpOptions rule, KeyEditor edit)
+    private RestoredDbWriter(BoltWriter writer, LiveKeyIndex present, RevisionBump rule, KeyEditor edit)
     {
         _writer = writer;
         _present = present;
@@ -51,7 +51,7 @@ internal sealed class RestoredDbWriter : IBoltVisitor
         IByteSource source,
         Stream output,
         RestoredMember member,
-        RevisionBumpOptions rule,
+        RevisionBump rule,
         KeyEditor edit,
         CancellationToken cancellationToken
     )

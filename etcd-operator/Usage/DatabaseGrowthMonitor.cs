@@ -116,7 +116,7 @@ internal sealed class DatabaseGrowthMonitor(Func<EtcdGrowthStatus?, Cancellation
     {
         var pair = StoredKeyValue.Parse(change.Pair.Span);
         _writes ??= new GroupedUsageCounters();
-        var index = _writes.IndexOf(pair.Key, LastFieldManagerParser.Of(pair.Key, pair.Value).Name);
+        var index = _writes.IndexOf(pair.Key, StoredWriter.Of(pair.Key, pair.Value).Name);
         _writes.All[index].Bytes += countsRewrites || pair.IsFirst ? pair.Key.Length + pair.ValueSize : 1;
     }
 }

@@ -67,7 +67,7 @@ public sealed class EtcdUsageCalculator : IBoltVisitor
             return;
         }
 
-        var writer = LastFieldManagerParser.Of(pair.Key, pair.Value);
+        var writer = StoredWriter.Of(pair.Key, pair.Value);
         present = new LiveKeyUsage(revision.Main, (int)revision.Sub, bytes, _groups.IndexOf(pair.Key, writer.Name), pair.Rewrites);
 
         // etcd stores no timestamps, so date each write by the newest managedFields time seen so far. Start measuring after the compacted

@@ -18,14 +18,11 @@ internal sealed class GroupedUsageCounters
 
     public int IndexOf(ReadOnlySpan<byte> key, ReadOnlySpan<byte> writer)
     {
-        var id = (Fnv1a.Hash(ParsedRegistryKey.IsDecidedByParent(key) ? key[..key.LastIndexOf((byte)'/')] : key), Fnv1a.Hash(writer));
+        var id = (Fnv1a.Hash(ResourceKey.IsDecidedByParent(key) ? key[..key.LastIndexOf((byte)'/')] : key), Fnv1a.Hash(writer));
         if (_cache.TryGetValue(id, out var index))
             return index;
 
-        var parsed =
-            writer.SequenceEqual(LastFieldManagerParser.Unknown) && !key.StartsWith("/registry/"u8)
-                ? Foreign(key)
-                : ParsedRegistryKey.Parse(key);
+        var parsed = writer.SequenceEqual(StoredWriter.Unknown) && !key.StartsWith("/registry/"u8) ? Foreign(key) : ResourceKey.Parse(key);
         var name = (Writer: Encoding.UTF8.GetString(writer), Resource: parsed.Type, Namespace: parsed.Namespace ?? "-");
         if (_groups.Count >= MostGroups && !_indexes.ContainsKey(name))
             name.Namespace = More;
@@ -71,11 +68,11 @@ internal sealed class GroupedUsageCounters
         ];
 
     /// <summary>Groups a key of another etcd client, such as a network plugin, under the first two segments of its path.</summary>
-    private static ParsedRegistryKey Foreign(ReadOnlySpan<byte> key)
+    private static ResourceKey Foreign(ReadOnlySpan<byte> key)
     {
         var directories = Encoding.UTF8.GetString(key[..Math.Min(key.Length, LongestName)]).Split('/')[..^1];
         var name = string.Join('/', directories.Take(key.StartsWith("/"u8) ? 3 : 2));
-        return name.Length > 0 ? new ParsedRegistryKey($"{name}/", null) : ParsedRegistryKey.Parse(key);
+        return name.Length > 0 ? new ResourceKey($"{name}/", null) : ResourceKey.Parse(key);
     }
 
     internal sealed record UsageGroupKey(string Writer, string Resource, string Namespace)

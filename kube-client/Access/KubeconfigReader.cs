@@ -186,7 +186,7 @@ internal sealed class KubeconfigReader
     /// <summary>Reads a certificate or key from its inline -data field, or else from the file that the field names.</summary>
     private string? Material(KubeconfigEntry owner, string field) =>
         owner.Decoded($"{field}-data")
-        ?? (owner.Text(field) is { } file ? ReadFile(NetworkConnector.Current.CredentialFile(owner.FullPath(file))) : null);
+        ?? (owner.Text(field) is { } file ? ReadFile(Network.Current.CredentialFile(owner.FullPath(file))) : null);
 
     private string ReadFile(string path)
     {

@@ -175,7 +175,7 @@ internal sealed class OidcProvider(string file, string? user, KubeconfigEntry st
         var credential = Credential(token);
         config.Fields["id-token"] = token;
 
-        var content = Encoding.UTF8.GetBytes(YamlJsonConverter.Write(root.Fields));
+        var content = Encoding.UTF8.GetBytes(Yaml.Write(root.Fields));
         stream.Position = 0;
         await stream.WriteAsync(content, CancellationToken.None);
         stream.SetLength(content.Length);

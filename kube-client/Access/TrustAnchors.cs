@@ -59,7 +59,7 @@ public sealed class TrustAnchors(X509Certificate2Collection authorities)
     private bool ReachesAnchor(X509Certificate2 certificate, X509Certificate2Collection? presented, X509ChainStatusFlags forgiven)
     {
         using var chain = new X509Chain { ChainPolicy = Policy() };
-        chain.ChainPolicy.VerificationTime = NetworkConnector.Current.Time.GetUtcNow().LocalDateTime;
+        chain.ChainPolicy.VerificationTime = Network.Current.Time.GetUtcNow().LocalDateTime;
         chain.ChainPolicy.ExtraStore.AddRange(presented ?? []);
         try
         {

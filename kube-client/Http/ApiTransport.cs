@@ -63,12 +63,7 @@ internal sealed class ApiTransport : IDisposable
 
         try
         {
-            return new ApiTransport(
-                effective,
-                stamps,
-                end,
-                options.Handler ?? NetworkConnector.Current.Handler(HandlerFor(effective, options))
-            );
+            return new ApiTransport(effective, stamps, end, options.Handler ?? Network.Current.Handler(HandlerFor(effective, options)));
         }
         catch (Exception ex) when (ex is CryptographicException or ArgumentException)
         {

@@ -154,7 +154,7 @@ public sealed partial class FailureTracker(TimeProvider time, ILogger? logger = 
     private static string Shorten(string text)
     {
         var line = UrlPasswordRedactor.Hide(text).ReplaceLineEndings(" ").Trim();
-        return UntrustedTextEscaper.OfLine(line.Length <= MaxTextLength ? line : $"{line[..MaxTextLength]}...");
+        return EscapedText.OfLine(line.Length <= MaxTextLength ? line : $"{line[..MaxTextLength]}...");
     }
 
     private static Entry Overdue(string activity, RunningActivity work) =>

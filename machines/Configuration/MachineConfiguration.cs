@@ -48,7 +48,7 @@ public sealed record MachineConfiguration
             KubeletPackage = kubeletPackage,
             StagedKubelet = staged,
         };
-        return configuration with { Id = NodePoolKubeletOverrides.IdOf(string.Join('\n', versions.Prepend(configuration.Write())))! };
+        return configuration with { Id = PoolKubelet.IdOf(string.Join('\n', versions.Prepend(configuration.Write())))! };
     }
 
     /// <summary>Splits a configuration id into the id of its settings and the id of the OS updates that it installs, if any.</summary>
@@ -110,7 +110,5 @@ public sealed record MachineConfiguration
 
     /// <summary>Serializes to canonical JSON, so that equal configurations give the same text.</summary>
     public string Write() =>
-        JsonNodeBuilder
-            .Canonical(JsonSerializer.SerializeToNode(this, MachineJson.Default.MachineConfiguration)!.AsObject())
-            .ToJsonString();
+        JsonTree.Canonical(JsonSerializer.SerializeToNode(this, MachineJson.Default.MachineConfiguration)!.AsObject()).ToJsonString();
 }

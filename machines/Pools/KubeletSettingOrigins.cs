@@ -19,7 +19,7 @@ internal static class KubeletSettingOrigins
         var pool = PoolOf(node);
         foreach (var (name, value) in Settings(cluster))
             settings[name] = new(name, value, Cluster);
-        foreach (var (name, value) in Settings(NodePoolKubeletOverrides.Read(node.PoolKubelet)?.Settings))
+        foreach (var (name, value) in Settings(PoolKubelet.Read(node.PoolKubelet)?.Settings))
             settings[name] = new(name, value, pool);
         return [.. settings.Values];
     }
@@ -30,9 +30,7 @@ internal static class KubeletSettingOrigins
     private static IEnumerable<(string Name, string Value)> Settings(KubeletSpec? kubelet) =>
         [
             .. Fields(kubelet?.Configuration, ""),
-            .. (kubelet?.ExtraArgs ?? new Dictionary<string, string>()).Select(flag =>
-                ($"--{FlagNameNormalizer.Normalised(flag.Key)}", flag.Value)
-            ),
+            .. (kubelet?.ExtraArgs ?? new Dictionary<string, string>()).Select(flag => ($"--{FlagName.Normalised(flag.Key)}", flag.Value)),
         ];
 
     private static IEnumerable<(string Name, string Value)> Fields(JsonObject? fields, string under) =>

@@ -21,7 +21,7 @@ public static class KubeletSourceSelector
     public static KubeletSpec? Resolve(KubeletSpec? pool, ControlPlaneSpec cluster)
     {
         var source = Of(pool, cluster) is { IsImage: true } chosen
-            ? new KubeletSourceSpec { Type = chosen.Type, Image = ComponentImages.Kubelet(cluster, chosen) }
+            ? new KubeletSourceSpec { Type = chosen.Type, Image = Images.Kubelet(cluster, chosen) }
             : null;
         return source is null && pool is null ? null : (pool ?? new KubeletSpec()) with { Source = source };
     }

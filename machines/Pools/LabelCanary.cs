@@ -19,7 +19,7 @@ namespace Cpctl.Machines.Pools;
 internal sealed record LabelCanary(
     string Id,
     DateTimeOffset Since,
-    PoolLabelTaintPatchBuilder Previous,
+    PoolLabelsAndTaints Previous,
     string? FailedAttempt,
     int Format = LabelCanary.KnownFormat
 )
@@ -28,8 +28,8 @@ internal sealed record LabelCanary(
 
     public const string Annotation = "cpctl.dev/marks-trial";
 
-    public static string IdOf(PoolLabelTaintPatchBuilder marks) =>
-        NodePoolKubeletOverrides.IdOf(JsonSerializer.Serialize(marks, LabelCanaryJson.Default.PoolLabelTaintPatchBuilder))!;
+    public static string IdOf(PoolLabelsAndTaints marks) =>
+        PoolKubelet.IdOf(JsonSerializer.Serialize(marks, LabelCanaryJson.Default.PoolLabelsAndTaints))!;
 
     /// <summary>Reads a node's canary state; null if it has none, or the annotation is malformed or in another format.</summary>
     public static LabelCanary? Of(ControlPlaneNode node) =>

@@ -33,7 +33,7 @@ internal sealed record LabelRollout(BatchRolloutStep Step, IReadOnlySet<string> 
         DateTimeOffset now
     )
     {
-        var marks = PoolLabelTaintPatchBuilder.Of(pool);
+        var marks = PoolLabelsAndTaints.Of(pool);
         var id = LabelCanary.IdOf(marks);
         var observed = (
             from node in nodes
@@ -76,9 +76,9 @@ internal sealed record LabelRollout(BatchRolloutStep Step, IReadOnlySet<string> 
             ],
         };
         var stop = memory.Stop;
-        var step = BatchRolloutPlanner.Next(Marked, pool.MaxUnavailable, stop ?? BatchRolloutPauseRule.OfSpec(cluster), paced);
+        var step = BatchRolloutPlanner.Next(Marked, pool.MaxUnavailable, stop ?? BatchRolloutHold.OfSpec(cluster), paced);
         var waiting = members.Where(node => node.Given is null).Select(node => node.Name).ToHashSet(StringComparer.Ordinal);
-        waiting.ExceptWith((step as BatchRolloutStep.AssignSettingsToNodes)?.Nodes ?? []);
+        waiting.ExceptWith((step as BatchRolloutStep.Assign)?.Nodes ?? []);
         var trials = new Dictionary<string, LabelCanary>(StringComparer.Ordinal);
         foreach (var (node, spec, trial, member) in observed)
         {

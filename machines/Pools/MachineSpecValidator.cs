@@ -32,7 +32,7 @@ internal static partial class MachineSpecValidator
         (Paths.KubeletPkiDirectory, "Choose another path."),
         (Paths.RegistryCredentialsFile, "Use the Secret registry-credentials."),
         (Paths.RegistryHostsDirectory, "Use spec.registries."),
-        (ContainerdConfigMerger.Path, $"Use {Field}.containerd."),
+        (ContainerdConfig.Path, $"Use {Field}.containerd."),
         (DesiredFileListBuilder.UnitsDirectory, $"Use {Field}.units."),
         (DesiredFileListBuilder.SysctlFile, $"Use {Field}.sysctls."),
         (DesiredFileListBuilder.ModulesFile, $"Use {Field}.kernelModules."),
@@ -100,7 +100,7 @@ internal static partial class MachineSpecValidator
     private static ConfigProblem? Unit(string field, SystemdUnitSpec unit) =>
         IsOwnUnit(unit.Name)
             ? new($"{field}.name", "begins with cpctl-", "these units undo a configuration that fails", "Choose another name.")
-        : unit is { Name: SystemctlClient.Kubelet or SystemctlClient.Containerd } and ({ State: not null } or { Content: not null })
+        : unit is { Name: Systemd.Kubelet or Systemd.Containerd } and ({ State: not null } or { Content: not null })
             ? new(field, $"sets the state or content of {unit.Name}", "the node does not work without this unit", "Use only dropIns.")
         : unit.DropIns.Keys.FirstOrDefault(name => !DropInName().IsMatch(name) || name.Contains("cpctl", StringComparison.Ordinal))
             is { } name
@@ -113,7 +113,7 @@ internal static partial class MachineSpecValidator
         : null;
 
     private static ConfigProblem? Containerd(ContainerdSpec? containerd) =>
-        containerd?.Config is { } text && ContainerdConfigMerger.Problem(text) is { } problem
+        containerd?.Config is { } text && ContainerdConfig.Problem(text) is { } problem
             ? new($"{Field}.containerd.config", "is not TOML", problem, "Correct it.")
             : null;
 

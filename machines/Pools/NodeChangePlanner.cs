@@ -14,7 +14,7 @@ internal static class NodeChangePlanner
 {
     public static IReadOnlyList<NodeChange> Next(
         ControlPlane cluster,
-        IReadOnlyList<NodePoolRolloutState> pools,
+        IReadOnlyList<PoolRollouts> pools,
         WorkerSettingsRollout workers,
         IReadOnlyList<ControlPlaneNode> nodes,
         IReadOnlyList<KubeNode> kubeNodes,
@@ -24,32 +24,28 @@ internal static class NodeChangePlanner
         var changes = nodes.Select(node => NodeRebootPlanner.Next(node, now)).OfType<NodeChange>().ToList();
         var drains = nodes
             .Where(node => node.Spec.Reboot is not null)
-            .ToDictionary(node => node.Metadata.Name!, _ => NodeDrainPlanner.ForReboot, StringComparer.Ordinal);
+            .ToDictionary(node => node.Metadata.Name!, _ => DrainPlan.ForReboot, StringComparer.Ordinal);
         foreach (var pool in pools)
         {
             foreach (var name in pool.Updates.Drained)
-                drains.TryAdd(name, NodeDrainProgress.ForUpdates);
+                drains.TryAdd(name, NodeDrain.ForUpdates);
             foreach (var node in pool.Nodes.Where(node => IsTurnOf(node, pool.Updates.Step)))
             {
-                drains.TryAdd(node.Metadata.Name!, NodeDrainProgress.ForUpdates);
-                if (node.Spec is { Drain.State: NodeDrainProgress.Done, Reboot: null })
-                    changes.Add(new NodeChange.AssignMachineConfig(node, pool.Machine.WithUpdateOf(node)));
+                drains.TryAdd(node.Metadata.Name!, NodeDrain.ForUpdates);
+                if (node.Spec is { Drain.State: NodeDrain.Done, Reboot: null })
+                    changes.Add(new NodeChange.SetMachine(node, pool.Machine.WithUpdateOf(node)));
             }
 
             foreach (var (change, kubelet) in Turns(pool))
             {
                 var name = change.Node.Metadata.Name!;
                 var reason =
-                    kubelet is null && change is NodeChange.AssignKubeletSettings && NodePoolRolloutState.RunsImage(change.Node)
-                        ? NodeDrainPlanner.ForOwnKubelet(pool.Pool.Spec.Drain)
-                        : NodeDrainPlanner.ForKubelet(
-                            pool.Pool.Spec.Drain,
-                            kubeNodes.FirstOrDefault(node => node.Metadata.Name == name),
-                            kubelet
-                        );
+                    kubelet is null && change is NodeChange.SetKubelet && PoolRollouts.RunsImage(change.Node)
+                        ? DrainPlan.ForOwnKubelet(pool.Pool.Spec.Drain)
+                        : DrainPlan.ForKubelet(pool.Pool.Spec.Drain, kubeNodes.FirstOrDefault(node => node.Metadata.Name == name), kubelet);
                 if (reason is not null)
                     drains.TryAdd(name, reason);
-                if (reason is null || change.Node.Spec is { Drain.State: NodeDrainProgress.Done, Reboot: null })
+                if (reason is null || change.Node.Spec is { Drain.State: NodeDrain.Done, Reboot: null })
                     changes.Add(change);
             }
         }
@@ -58,12 +54,12 @@ internal static class NodeChangePlanner
         if (changes.Count == 0)
             changes.AddRange(nodes.Select(node => OfWorker(node, workers)).OfType<NodeChange>());
         changes.AddRange(
-            NodeDrainPlanner.Next(
+            DrainPlan.Next(
                 nodes,
                 drains,
                 name =>
-                    NodePoolRolloutState.MaxUnavailable(
-                        pools.FirstOrDefault(pool => pool.Pool.Metadata.Name == name)?.Pool ?? NodePoolRolloutState.Unpooled,
+                    PoolRollouts.MaxUnavailable(
+                        pools.FirstOrDefault(pool => pool.Pool.Metadata.Name == name)?.Pool ?? PoolRollouts.Unpooled,
                         cluster
                     ),
                 now
@@ -76,15 +72,13 @@ internal static class NodeChangePlanner
     /// Computes status.settingsCanaries, the list of canary nodes. It must be stored before the given changes are applied.
     /// </summary>
     public static IReadOnlyList<CanaryNodeRecord> Canaries(
-        IReadOnlyList<NodePoolRolloutState> pools,
+        IReadOnlyList<PoolRollouts> pools,
         WorkerSettingsRollout workers,
         IReadOnlyList<CanaryTracker> registries,
         IReadOnlyList<NodeChange> changes
     )
     {
-        var given = changes.Where(change =>
-            change is NodeChange.AssignMachineConfig or NodeChange.AssignKubeletSettings or NodeChange.AssignWorkerSettings
-        );
+        var given = changes.Where(change => change is NodeChange.SetMachine or NodeChange.SetKubelet or NodeChange.SetWorkerSettings);
         return
         [
             .. pools
@@ -104,7 +98,7 @@ internal static class NodeChangePlanner
     /// Writes the cluster's worker settings into a worker's spec when the rollout reaches that worker, and clears the field once the worker
     /// runs them. Clearing keeps the settings out of backups, from which a restore would apply them to all workers at once.
     /// </summary>
-    private static NodeChange.AssignWorkerSettings? OfWorker(ControlPlaneNode node, WorkerSettingsRollout workers) =>
+    private static NodeChange.SetWorkerSettings? OfWorker(ControlPlaneNode node, WorkerSettingsRollout workers) =>
         IsTurnOf(node, workers.Step) ? new(node, workers.Settings)
         : node is { Spec.WorkerSettings: { } given, Status: { PendingWorkerSettingsId: null } status }
         && WorkerSettings.IdOf(given) == status.WorkerSettingsId
@@ -116,32 +110,23 @@ internal static class NodeChangePlanner
     /// the pool's machine configuration has been rolled out, except on a node whose previous kubelet change is unfinished: that unfinished
     /// change may be what blocks the machine configuration.
     /// </summary>
-    private static IEnumerable<(NodeChange Change, ReleaseVersion? Kubelet)> Turns(NodePoolRolloutState pool)
+    private static IEnumerable<(NodeChange Change, ReleaseVersion? Kubelet)> Turns(PoolRollouts pool)
     {
         var package = ReleaseVersion.TryParse(pool.Machine.Configuration.KubeletPackage);
         foreach (var node in pool.Nodes)
         {
             var staged = StagedKubelet.NameOn(node.Metadata) is var name && name == pool.Machine.Configuration.StagedKubelet ? name : null;
             if (IsTurnOf(node, pool.MachineStep))
-            {
-                yield return (new NodeChange.AssignMachineConfig(node, pool.Machine), package ?? ReleaseVersion.TryParse(staged));
-            }
+                yield return (new NodeChange.SetMachine(node, pool.Machine), package ?? ReleaseVersion.TryParse(staged));
             else if (pool.Machine.NeedsSealing(node))
-            {
-                yield return (new NodeChange.AssignMachineConfig(node, pool.Machine), null);
-            }
-            else if (IsTurnOf(node, pool.Step) && (!pool.AreMachinesChanging || NodePoolKubeletOverrides.IsPending(node)))
-            {
-                yield return (
-                    new NodeChange.AssignKubeletSettings(node, pool.Kubelet),
-                    NodePoolKubeletOverrides.Read(pool.Kubelet)?.Program?.Version ?? package
-                );
-            }
+                yield return (new NodeChange.SetMachine(node, pool.Machine), null);
+            else if (IsTurnOf(node, pool.Step) && (!pool.AreMachinesChanging || PoolKubelet.IsPending(node)))
+                yield return (new NodeChange.SetKubelet(node, pool.Kubelet), PoolKubelet.Read(pool.Kubelet)?.Program?.Version ?? package);
         }
     }
 
     private static bool IsTurnOf(ControlPlaneNode node, BatchRolloutStep step) =>
-        step is BatchRolloutStep.AssignSettingsToNodes give && give.Nodes.Contains(node.Metadata.Name, StringComparer.Ordinal);
+        step is BatchRolloutStep.Assign give && give.Nodes.Contains(node.Metadata.Name, StringComparer.Ordinal);
 }
 
 /// <param name="Node">The node as observed when the change was decided.</param>
@@ -151,33 +136,33 @@ internal abstract record NodeChange(ControlPlaneNode Node, string Text)
     public JsonObject Patch(Guid clusterId) =>
         this switch
         {
-            AssignKubeletSettings give => new JsonObject
+            SetKubelet give => new JsonObject
             {
-                ["metadata"] = new JsonObject { ["annotations"] = new JsonObject { [NodePoolKubeletOverrides.RestoredAnnotation] = null } },
+                ["metadata"] = new JsonObject { ["annotations"] = new JsonObject { [PoolKubelet.RestoredAnnotation] = null } },
                 ["spec"] = new JsonObject { ["poolKubelet"] = give.Settings },
             },
-            AssignWorkerSettings give => ControlPlaneNodeSpecPatch.Of("workerSettings", give.Settings, ApiJson.Default.String),
-            AssignMachineConfig { Machine: var machine } => ControlPlaneNodeSpecPatch.Of(
+            SetWorkerSettings give => NodePatch.Of("workerSettings", give.Settings, ApiJson.Default.String),
+            SetMachine { Machine: var machine } => NodePatch.Of(
                 "poolMachine",
                 machine.Configuration.Assign(Node, machine.Secrets, clusterId),
                 ApiJson.Default.AssignedMachineConfig
             ),
-            Reboot reboot => ControlPlaneNodeSpecPatch.Of("reboot", reboot.Request, ApiJson.Default.RebootRequest),
-            _ => ControlPlaneNodeSpecPatch.Of("drain", (this as BeginDrain)?.Drain, ApiJson.Default.NodeDrainProgress),
+            Reboot reboot => NodePatch.Of("reboot", reboot.Request, ApiJson.Default.RebootRequest),
+            _ => NodePatch.Of("drain", (this as BeginDrain)?.Drain, ApiJson.Default.NodeDrain),
         };
 
-    internal sealed record AssignKubeletSettings(ControlPlaneNode Node, string? Settings) : NodeChange(Node, "gets other kubelet settings");
+    internal sealed record SetKubelet(ControlPlaneNode Node, string? Settings) : NodeChange(Node, "gets other kubelet settings");
 
-    internal sealed record AssignWorkerSettings(ControlPlaneNode Node, string? Settings)
+    internal sealed record SetWorkerSettings(ControlPlaneNode Node, string? Settings)
         : NodeChange(Node, Settings is null ? "runs the cluster's settings" : "gets the cluster's settings");
 
-    internal sealed record AssignMachineConfig(ControlPlaneNode Node, PoolMachineConfig Machine)
+    internal sealed record SetMachine(ControlPlaneNode Node, PoolMachineConfig Machine)
         : NodeChange(Node, $"gets machine configuration {Machine.Configuration.Id}");
 
     internal sealed record Reboot(ControlPlaneNode Node, RebootRequest? Request)
         : NodeChange(Node, Request is null ? "needs no further reboot" : "needs a reboot");
 
-    internal sealed record BeginDrain(ControlPlaneNode Node, NodeDrainProgress Drain) : NodeChange(Node, $"is cordoned for {Drain.Reason}");
+    internal sealed record BeginDrain(ControlPlaneNode Node, NodeDrain Drain) : NodeChange(Node, $"is cordoned for {Drain.Reason}");
 
     internal sealed record EndDrain(ControlPlaneNode Node) : NodeChange(Node, "is uncordoned");
 }

@@ -13,7 +13,7 @@ internal static class NodePoolAppliedCondition
 
     /// <param name="pool">The pool and its nodes.</param>
     /// <param name="refusal">Why the API server rejects a node's labels or taints; null when it accepts them.</param>
-    public static (string Reason, string Message) Of(NodePoolRolloutState pool, string? refusal)
+    public static (string Reason, string Message) Of(PoolRollouts pool, string? refusal)
     {
         if (pool.Problems.Count > 0)
             return (PoolConditionReasons.Invalid, $"{string.Join(" ", pool.Problems)} Until then, its nodes keep what they have.");

@@ -13,7 +13,7 @@ namespace Cpctl.Machines.Pools;
 
 /// <summary>
 /// Assigns the settings of NodePools and of the ControlPlane to nodes, as <see cref="NodeChangePlanner"/>, <see cref="LabelRollout"/> and
-/// <see cref="RegistrySettingsRollout"/> decide. Agents never read NodePools, so a node keeps its settings when its pool is invalid or
+/// <see cref="RegistryRollout"/> decide. Agents never read NodePools, so a node keeps its settings when its pool is invalid or
 /// deleted. Runs in the leading operator.
 /// </summary>
 public sealed partial class NodePoolController : ControlPlaneControllerBase
@@ -57,7 +57,7 @@ public sealed partial class NodePoolController : ControlPlaneControllerBase
         _board = board;
         _clusterId = clusterId;
         Follow(caches.ControlPlanes, change =>
-            !Equals(BatchRolloutPauseRule.Inputs(change.Previous), BatchRolloutPauseRule.Inputs(change.Object))
+            !Equals(BatchRolloutHold.Inputs(change.Previous), BatchRolloutHold.Inputs(change.Object))
             || change.Object.Spec.Updates is not null
         );
         Follow(caches.Pools);
@@ -66,7 +66,7 @@ public sealed partial class NodePoolController : ControlPlaneControllerBase
         );
         Follow(caches.KubeNodes);
         Follow(caches.OtherSecrets, change =>
-            change.Object.Metadata.Name == RegistrySettingsRollout.CredentialsSecret
+            change.Object.Metadata.Name == RegistryRollout.CredentialsSecret
             || _pools.List().SelectMany(MachineSecretCache.NamedBy).Contains(change.Object.Metadata.Name, StringComparer.Ordinal)
         );
     }
@@ -107,17 +107,13 @@ public sealed partial class NodePoolController : ControlPlaneControllerBase
     protected override async Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
         // Wait for the spec's validation: deciding now would end running drains, only to restart them if the spec is valid.
-        if (BatchRolloutPauseRule.IsBeingValidated(controlPlane))
+        if (BatchRolloutHold.IsBeingValidated(controlPlane))
             return ReconcileResult.After(ResyncInterval);
 
         var nodes = _nodes.List();
         var secrets = await _secrets.ReadAsync(_pools.List(), cancellationToken);
         var (views, workers, changes) = Decide(controlPlane, nodes, secrets);
-        if (
-            changes.Count > 0
-            || nodes.Any(HasLeftovers)
-            || views.Exists(view => view.Marks?.Step is BatchRolloutStep.AssignSettingsToNodes)
-        )
+        if (changes.Count > 0 || nodes.Any(HasLeftovers) || views.Exists(view => view.Marks?.Step is BatchRolloutStep.Assign))
         {
             // The cache may lag behind this controller's own writes, so decide again from current objects before acting.
             nodes = await _nodes.TryCatchUpAsync(cancellationToken)
@@ -126,10 +122,8 @@ public sealed partial class NodePoolController : ControlPlaneControllerBase
             (views, workers, changes) = Decide(controlPlane, nodes, secrets);
         }
 
-        var credentials = _otherSecrets
-            .Get(WellKnownNames.SystemNamespace, RegistrySettingsRollout.CredentialsSecret)
-            ?.Metadata.ResourceVersion;
-        var registryTrials = RegistrySettingsRollout.Trials(controlPlane, _pools.List(), nodes, Time.GetUtcNow(), credentials);
+        var credentials = _otherSecrets.Get(WellKnownNames.SystemNamespace, RegistryRollout.CredentialsSecret)?.Metadata.ResourceVersion;
+        var registryTrials = RegistryRollout.Trials(controlPlane, _pools.List(), nodes, Time.GetUtcNow(), credentials);
         var canaries = NodeChangePlanner.Canaries(views, workers, registryTrials, changes);
         await CanaryTracker.StoreAsync(_client, "settingsCanaries", controlPlane.Status?.SettingsCanaries, canaries, cancellationToken);
         foreach (var change in changes)
@@ -147,14 +141,14 @@ public sealed partial class NodePoolController : ControlPlaneControllerBase
         foreach (var node in nodes.Where(HasLeftovers))
         {
             var given = await StoreAsync(await GiveRegistriesAsync(node, null, cancellationToken), null, cancellationToken);
-            await MarkAsync(given, PoolLabelTaintPatchBuilder.None, cancellationToken);
+            await MarkAsync(given, PoolLabelsAndTaints.None, cancellationToken);
         }
 
         List<BatchRolloutSummary> lines = workers.Members.Count == 0 ? [] : [workers.Line(controlPlane)];
         var isOnTrial = false;
         foreach (var view in views.OrderBy(view => view.Pool.Metadata.Name, StringComparer.Ordinal))
         {
-            var isPool = view.Pool != NodePoolRolloutState.Unpooled;
+            var isPool = view.Pool != PoolRollouts.Unpooled;
             var refusal = isPool && view.Problems.Count == 0 ? await MarkAsync(view, cancellationToken) : null;
             isOnTrial |= refusal is null && view is { Problems.Count: 0, Marks.IsOnTrial: true };
             var status = view.Status(_kubeNodes.List(), refusal, Time.GetUtcNow());
@@ -164,7 +158,7 @@ public sealed partial class NodePoolController : ControlPlaneControllerBase
         }
 
         var stop = registryTrials.Select(trial => trial.Stop).FirstOrDefault(step => step is not null);
-        if (RegistrySettingsRollout.Line(controlPlane, _nodes.List(), Time.GetUtcNow(), credentials, stop) is { } registries)
+        if (RegistryRollout.Line(controlPlane, _nodes.List(), Time.GetUtcNow(), credentials, stop) is { } registries)
             lines.Add(registries);
         _board.Publish(BatchRolloutControllerKind.Nodes, lines);
         return ReconcileResult.After(
@@ -174,17 +168,15 @@ public sealed partial class NodePoolController : ControlPlaneControllerBase
         );
     }
 
-    private (List<NodePoolRolloutState> Views, WorkerSettingsRollout Workers, IReadOnlyList<NodeChange> Changes) Decide(
+    private (List<PoolRollouts> Views, WorkerSettingsRollout Workers, IReadOnlyList<NodeChange> Changes) Decide(
         ControlPlane controlPlane,
         IReadOnlyList<ControlPlaneNode> nodes,
         IReadOnlyDictionary<string, Secret> secrets
     )
     {
         var (kubeNodes, now) = (_kubeNodes.List(), Time.GetUtcNow());
-        var pools = NodePoolRolloutState.IsUnpooledManaged(controlPlane, nodes)
-            ? _pools.List().Append(NodePoolRolloutState.Unpooled)
-            : _pools.List();
-        var views = pools.Select(pool => NodePoolRolloutState.Of(pool, controlPlane, nodes, kubeNodes, secrets, now)).ToList();
+        var pools = PoolRollouts.IsUnpooledManaged(controlPlane, nodes) ? _pools.List().Append(PoolRollouts.Unpooled) : _pools.List();
+        var views = pools.Select(pool => PoolRollouts.Of(pool, controlPlane, nodes, kubeNodes, secrets, now)).ToList();
         var workers = WorkerSettingsRollout.Of(controlPlane, _pools.List(), nodes, kubeNodes, now);
         return (views, workers, NodeChangePlanner.Next(controlPlane, views, workers, nodes, kubeNodes, now));
     }
@@ -208,7 +200,7 @@ public sealed partial class NodePoolController : ControlPlaneControllerBase
 
     /// <summary>
     /// Writes the pool's registry settings into the node's spec. The agent applies them only when their rollout
-    /// (<see cref="RegistrySettingsRollout"/>) reaches the node.
+    /// (<see cref="RegistryRollout"/>) reaches the node.
     /// </summary>
     private async Task<ControlPlaneNode> GiveRegistriesAsync(
         ControlPlaneNode node,
@@ -217,16 +209,16 @@ public sealed partial class NodePoolController : ControlPlaneControllerBase
     ) =>
         node.Spec.PoolRegistries == registries
             ? node
-            : await PatchAsync(node, ControlPlaneNodeSpecPatch.Of("poolRegistries", registries, ApiJson.Default.String), cancellationToken);
+            : await PatchAsync(node, NodePatch.Of("poolRegistries", registries, ApiJson.Default.String), cancellationToken);
 
     private async Task<ControlPlaneNode> StoreAsync(ControlPlaneNode node, LabelCanary? trial, CancellationToken cancellationToken) =>
         LabelCanary.Patch(node, trial) is { } patch ? await PatchAsync(node, patch, cancellationToken) : node;
 
     private Task<ControlPlaneNode> PatchAsync(ControlPlaneNode node, JsonObject patch, CancellationToken cancellationToken) =>
-        ControlPlaneNodeSpecPatch.SendAsync(_client, node, patch, cancellationToken);
+        NodePatch.SendAsync(_client, node, patch, cancellationToken);
 
     /// <summary>Applies the pool's labels and taints. Returns why the API server rejects them; null if it accepts them.</summary>
-    private async Task<string?> MarkAsync(NodePoolRolloutState view, CancellationToken cancellationToken)
+    private async Task<string?> MarkAsync(PoolRollouts view, CancellationToken cancellationToken)
     {
         try
         {
@@ -238,7 +230,7 @@ public sealed partial class NodePoolController : ControlPlaneControllerBase
                 if (trial is { FailedAttempt: not null })
                     await MarkAsync(given, trial.Previous, cancellationToken);
                 else if (!view.Marks.Waiting.Contains(node.Metadata.Name!))
-                    await MarkAsync(given, PoolLabelTaintPatchBuilder.Of(view.Pool.Spec), cancellationToken);
+                    await MarkAsync(given, PoolLabelsAndTaints.Of(view.Pool.Spec), cancellationToken);
             }
 
             return null;
@@ -249,7 +241,7 @@ public sealed partial class NodePoolController : ControlPlaneControllerBase
         }
     }
 
-    private async Task MarkAsync(ControlPlaneNode node, PoolLabelTaintPatchBuilder marks, CancellationToken cancellationToken)
+    private async Task MarkAsync(ControlPlaneNode node, PoolLabelsAndTaints marks, CancellationToken cancellationToken)
     {
         if (_kubeNodes.Get(null, node.Metadata.Name!) is not { } kubeNode)
             return;

@@ -24,7 +24,7 @@ internal static class NodePoolValidator
         IReadOnlyDictionary<string, Secret> secrets
     ) =>
         [
-            .. NodePoolKubeletOverrides.Problems(pool.Kubelet, cluster, spec => ControlPlaneSpecValidator.Check(spec, [], kubelets)),
+            .. PoolKubelet.Problems(pool.Kubelet, cluster, spec => SpecRules.Check(spec, [], kubelets)),
             .. MachineSpecValidator.Check(pool, secrets),
             .. RegistryRules.Check(pool.Registries),
             .. pool
@@ -35,9 +35,9 @@ internal static class NodePoolValidator
                     "the two would overwrite each other",
                     "Remove it."
                 )),
-            .. PoolLabelTaintPatchBuilder
+            .. PoolLabelsAndTaints
                 .Of(pool)
-                .Taints.GroupBy(PoolLabelTaintPatchBuilder.IdOf, StringComparer.Ordinal)
+                .Taints.GroupBy(PoolLabelsAndTaints.IdOf, StringComparer.Ordinal)
                 .Where(same => same.Count() > 1)
                 .Select(same => new ConfigProblem(
                     "spec.taints",

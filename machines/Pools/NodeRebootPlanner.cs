@@ -16,7 +16,7 @@ internal static class NodeRebootPlanner
             return isRequired && node.Spec.Leave != true
                 ? new NodeChange.Reboot(
                     node,
-                    new RebootRequest { Id = CompactTimeFormatter.Milliseconds(now), Configuration = MachineConfigProgress.Given(node) }
+                    new RebootRequest { Id = CompactTime.Milliseconds(now), Configuration = MachineConfigProgress.Given(node) }
                 )
                 : null;
         }

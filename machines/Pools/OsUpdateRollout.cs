@@ -23,11 +23,11 @@ internal sealed record OsUpdateRollout(BatchRolloutStep Step, IReadOnlyList<stri
 
     /// <param name="pool">The pool, with the next steps of its other rollouts.</param>
     /// <param name="members">The rollout state of each of the pool's nodes, in the order of
-    /// <see cref="NodePoolRolloutState.Nodes"/>.</param>
+    /// <see cref="PoolRollouts.Nodes"/>.</param>
     /// <param name="trial">The canary tracker that remembers the pool's failed OS updates. This method fills in the tracker's
     /// nodes.</param>
     public static OsUpdateRollout Of(
-        NodePoolRolloutState pool,
+        PoolRollouts pool,
         ControlPlane cluster,
         IReadOnlyList<BatchRolloutNode> members,
         CanaryTracker trial,
@@ -42,7 +42,7 @@ internal sealed record OsUpdateRollout(BatchRolloutStep Step, IReadOnlyList<stri
     }
 
     private static OsUpdateRollout Next(
-        NodePoolRolloutState pool,
+        PoolRollouts pool,
         ControlPlane cluster,
         List<NodeOsUpdateState> all,
         BatchRolloutStep? stop,
@@ -55,13 +55,13 @@ internal sealed record OsUpdateRollout(BatchRolloutStep Step, IReadOnlyList<stri
 
         var failed = all.FindAll(machine => !machine.IsUpdating && machine.Failure is not null);
         var drained = Names(running.Concat(failed));
-        var hold = pool.Problems.Count > 0 ? "the pool is invalid" : BatchRolloutPauseRule.OfPause(cluster)?.Reason;
+        var hold = pool.Problems.Count > 0 ? "the pool is invalid" : BatchRolloutHold.OfPause(cluster)?.Reason;
         if (failed is [var first, ..])
         {
             // Retry a failed update once it is no longer in the node's spec. Any change of the pool's machine configuration removes it.
             return
                 hold is null && running.Count == 0 && failed.Find(machine => machine is { Given: null, Pending: not null }) is { } retried
-                ? new(new BatchRolloutStep.AssignSettingsToNodes([retried.Name]), drained)
+                ? new(new BatchRolloutStep.Assign([retried.Name]), drained)
                 : new(new BatchRolloutStep.RolloutFailed($"the update of {first.Name} failed: {first.Failure}"), drained);
         }
 
@@ -81,15 +81,14 @@ internal sealed record OsUpdateRollout(BatchRolloutStep Step, IReadOnlyList<stri
             .ThenBy(machine => machine.Name, StringComparer.Ordinal)
             .ToList();
         var step = next is [{ Pending: { } packages }, ..]
-            ? Plan(packages, NodePoolRolloutState.MaxUnavailable(pool.Pool, cluster), all, next)
+            ? Plan(packages, PoolRollouts.MaxUnavailable(pool.Pool, cluster), all, next)
             : null;
-        return step is BatchRolloutStep.AssignSettingsToNodes ? new(step, drained)
-            : running.Count > 0
-                ? new(new BatchRolloutStep.RolloutWaiting($"{NameListFormatter.Of(Names(running))} installs updates"), drained)
+        return step is BatchRolloutStep.Assign ? new(step, drained)
+            : running.Count > 0 ? new(new BatchRolloutStep.RolloutWaiting($"{NameList.Of(Names(running))} installs updates"), drained)
             : new(
                 new BatchRolloutStep.RolloutComplete(),
                 drained,
-                due.Count == 0 ? null : $"updates are pending on {NameListFormatter.Of(Names(due))}: {hold ?? step?.Reason}"
+                due.Count == 0 ? null : $"updates are pending on {NameList.Of(Names(due))}: {hold ?? step?.Reason}"
             );
     }
 
@@ -107,17 +106,15 @@ internal sealed record OsUpdateRollout(BatchRolloutStep Step, IReadOnlyList<stri
 
     /// <summary>Why no further node may begin its OS update, as a clause; null if one may.</summary>
     private static string? Hold(
-        NodePoolRolloutState pool,
+        PoolRollouts pool,
         ControlPlane cluster,
         MachineUpdatesSpec policy,
         List<NodeOsUpdateState> all,
         DateTimeOffset now
     ) =>
-        policy.Windows.Count > 0 && MaintenanceWindowEvaluator.OpenUntil(policy.Windows, now) is null
-            ? MaintenanceWindowEvaluator.Next(policy.Windows, now)
+        policy.Windows.Count > 0 && UpdateWindows.OpenUntil(policy.Windows, now) is null ? UpdateWindows.Next(policy.Windows, now)
         : AutoUpdateThrottle.UnderWay(cluster) is not null ? "the cluster is being updated"
-        : pool.MachineStep is BatchRolloutStep.AssignSettingsToNodes or BatchRolloutStep.RolloutFailed
-        || pool.Step is BatchRolloutStep.AssignSettingsToNodes
+        : pool.MachineStep is BatchRolloutStep.Assign or BatchRolloutStep.RolloutFailed || pool.Step is BatchRolloutStep.Assign
             ? "the pool's settings go first"
         : all.Find(machine => machine.IsBusy) is { } busy ? $"{busy.Name} changes, or is not Ready"
         : null;
@@ -146,7 +143,7 @@ internal sealed record OsUpdateRollout(BatchRolloutStep Step, IReadOnlyList<stri
 
         public bool IsUpdating => Given is not null && MachineConfigProgress.IsUnderWay(Node);
 
-        public bool IsDraining => Node.Spec.Drain?.Reason == NodeDrainProgress.ForUpdates;
+        public bool IsDraining => Node.Spec.Drain?.Reason == NodeDrain.ForUpdates;
 
         /// <summary>Whether the node needs an update and is healthy, so that any damage from the update would be noticed.</summary>
         public bool IsDue => Member is { IsReady: true, Answers: true } && Report?.Pending > 0 && Pending is { } id && id != Given;
@@ -161,7 +158,7 @@ internal sealed record OsUpdateRollout(BatchRolloutStep Step, IReadOnlyList<stri
                 Member.IsOccupied
                 || Node.Spec.Reboot is not null
                 || MachineConfigProgress.IsUnderWay(Node)
-                || (NodePoolKubeletOverrides.IsPending(Node) && Member.Failure is null)
+                || (PoolKubelet.IsPending(Node) && Member.Failure is null)
                 || (Given is not null && !Member.IsReady)
             );
 

@@ -21,7 +21,7 @@ public sealed record PoolMachineConfig(MachineConfiguration Configuration, Dicti
         string? staged = null
     )
     {
-        var retry = (pool == NodePoolRolloutState.Unpooled ? cluster.Metadata : pool.Metadata).Annotations?.GetValueOrDefault(Retry);
+        var retry = (pool == PoolRollouts.Unpooled ? cluster.Metadata : pool.Metadata).Annotations?.GetValueOrDefault(Retry);
         var versions = MachineSecretCache.NamedBy(pool).Select(name => secrets.GetValueOrDefault(name)?.Metadata.ResourceVersion);
         var package = KubeletSourceSelector.Package(pool.Spec.Kubelet, cluster.Spec)?.ToString();
         return new(

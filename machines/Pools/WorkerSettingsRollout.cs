@@ -77,7 +77,7 @@ public sealed record WorkerSettingsRollout(string? Settings, IReadOnlyList<Batch
             IsWatched = node => !isProved && node.Status?.WorkerSettingsId is not null,
         };
         var step = BatchRolloutPlanner.Next(wanted, members.Length, trial.Stop ?? Hold(cluster, nodes, now), members);
-        if (step is not BatchRolloutStep.AssignSettingsToNodes || !members.Any(node => node.Has(wanted) && node.IsReady))
+        if (step is not BatchRolloutStep.Assign || !members.Any(node => node.Has(wanted) && node.IsReady))
             return new(settings, members, step) { Trial = trial };
 
         var steps = workers
@@ -85,13 +85,11 @@ public sealed record WorkerSettingsRollout(string? Settings, IReadOnlyList<Batch
             .OrderBy(pool => pool.Key, StringComparer.Ordinal)
             .Select(pool => BatchRolloutPlanner.Next(wanted, Limit(pool.Key, pool.Count()), null, [.. pool]))
             .ToArray();
-        string[] next = [.. steps.OfType<BatchRolloutStep.AssignSettingsToNodes>().SelectMany(give => give.Nodes)];
+        string[] next = [.. steps.OfType<BatchRolloutStep.Assign>().SelectMany(give => give.Nodes)];
         return new(
             settings,
             members,
-            next.Length > 0
-                ? new BatchRolloutStep.AssignSettingsToNodes(next)
-                : steps.First(one => one is not BatchRolloutStep.RolloutComplete)
+            next.Length > 0 ? new BatchRolloutStep.Assign(next) : steps.First(one => one is not BatchRolloutStep.RolloutComplete)
         )
         {
             Trial = trial,
@@ -104,13 +102,13 @@ public sealed record WorkerSettingsRollout(string? Settings, IReadOnlyList<Batch
 
     /// <summary>Whether the worker is applying settings from the ControlPlane.</summary>
     internal static bool IsChanging(ControlPlaneNode node) =>
-        Given(node) != node.Status?.WorkerSettingsId && NodePoolRolloutState.FailureOf(node) is null;
+        Given(node) != node.Status?.WorkerSettingsId && PoolRollouts.FailureOf(node) is null;
 
     /// <summary>
     /// Lets the rollout skip a failed, offline worker once the user has asked for a retry (<see cref="RolloutRetry.SkipIfOff"/>).
     /// </summary>
     internal static BatchRolloutNode AfterRetry(BatchRolloutNode member, ControlPlaneNode node, ControlPlane cluster) =>
-        node.Spec.Role == NodeRoles.Worker && NodePoolRolloutState.FailureOf(node) is not null
+        node.Spec.Role == NodeRoles.Worker && PoolRollouts.FailureOf(node) is not null
             ? RolloutRetry.SkipIfOff(member, node, cluster)
             : member;
 
@@ -136,7 +134,7 @@ public sealed record WorkerSettingsRollout(string? Settings, IReadOnlyList<Batch
         var given = isUnpaced && answers ? wanted : Given(node);
 
         // Until the agent has received corrected settings, the failure that it reports belongs to the old settings.
-        var failure = isUnpaced || node.Status?.PendingWorkerSettingsId == given ? NodePoolRolloutState.FailureOf(node) : null;
+        var failure = isUnpaced || node.Status?.PendingWorkerSettingsId == given ? PoolRollouts.FailureOf(node) : null;
         return new(node.Metadata.Name!, IsControlPlane: false, given, node.Status?.WorkerSettingsId, isReady && answers, answers, failure)
         {
             IsOccupied =
@@ -144,13 +142,13 @@ public sealed record WorkerSettingsRollout(string? Settings, IReadOnlyList<Batch
                 && (
                     node.Spec.Reboot is not null
                     || MachinePhases.IsChanging(MachineConfigProgress.Phase(node))
-                    || (NodePoolKubeletOverrides.IsPending(node) && NodePoolRolloutState.FailureOf(node) is null)
+                    || (PoolKubelet.IsPending(node) && PoolRollouts.FailureOf(node) is null)
                 ),
         };
     }
 
     private static BatchRolloutStep? Hold(ControlPlane cluster, IReadOnlyList<ControlPlaneNode> nodes, DateTimeOffset now) =>
-        BatchRolloutPauseRule.OfSpec(cluster)
+        BatchRolloutHold.OfSpec(cluster)
         ?? (
             !HasControlPlaneFinished(cluster, nodes, now) ? new BatchRolloutStep.RolloutWaiting("workers change after the control plane")
             : AutoUpdateThrottle.ForWorkers(cluster, now) is { } update ? new BatchRolloutStep.RolloutWaiting(update)
@@ -165,7 +163,7 @@ public sealed record WorkerSettingsRollout(string? Settings, IReadOnlyList<Batch
         cluster.Status is { } status
         && status.ProvenGeneration == cluster.Metadata.Generation
         && status.Version == cluster.Spec.Version
-        && RolloutNodeStateBuilder
+        && RolloutNodeList
             .Read(nodes, cluster, now)
             .All(node => node.IsNew || !node.Reachable || node.IsHeldUp || node.IsLeaving || node.LastGood == status.LatestRevision);
 }

@@ -21,12 +21,12 @@ internal static class MachineChangePreview
         var restarts = effects.SelectMany(effect => effect.Restart).Distinct(StringComparer.Ordinal).ToList();
         var (containerd, next) = (present?.Containerd, wanted?.Containerd);
         if (containerd != next)
-            restarts.Add(SystemctlClient.Containerd);
+            restarts.Add(Systemd.Containerd);
 
         if (written.Count > 0)
-            yield return $"cpctl writes {NameListFormatter.Of(written.Select(file => file.Path))}";
+            yield return $"cpctl writes {NameList.Of(written.Select(file => file.Path))}";
         if (restarts.Count > 0)
-            yield return $"cpctl restarts {NameListFormatter.Of(restarts)}";
+            yield return $"cpctl restarts {NameList.Of(restarts)}";
         if (wanted?.Updates is { } updates && updates.Installs() && updates.Automatic != present?.Updates?.Automatic)
             yield return $"each node with pending updates ({updates.Automatic}) is drained, installs them, and reboots if they need it";
         if (effects.Exists(effect => effect.Reboot))

@@ -41,10 +41,9 @@ public sealed record PoolChangePreview(string? Name, NodePoolSpec Present, NodeP
     }
 
     private static string Names(IEnumerable<KubeNode> nodes) =>
-        NameListFormatter.Of(nodes.Select(node => node.Metadata.Name).Order(StringComparer.Ordinal));
+        NameList.Of(nodes.Select(node => node.Metadata.Name).Order(StringComparer.Ordinal));
 
-    private static IEnumerable<string> Taints(NodePoolSpec pool) =>
-        PoolLabelTaintPatchBuilder.Of(pool).Taints.Select(PoolLabelTaintPatchBuilder.IdOf);
+    private static IEnumerable<string> Taints(NodePoolSpec pool) => PoolLabelsAndTaints.Of(pool).Taints.Select(PoolLabelsAndTaints.IdOf);
 
     private IEnumerable<string> Removed() => Marks(Present).Except(Marks(Wanted), StringComparer.Ordinal);
 
@@ -63,10 +62,10 @@ public sealed record PoolChangePreview(string? Name, NodePoolSpec Present, NodeP
 
     private IEnumerable<string> Kubelets(ControlPlaneSpec present, ControlPlaneSpec wanted)
     {
-        var settings = NodePoolKubeletOverrides.Write(KubeletSourceSelector.Resolve(Wanted.Kubelet, wanted));
-        var program = NodePoolKubeletOverrides.Read(settings)?.Program;
+        var settings = PoolKubelet.Write(KubeletSourceSelector.Resolve(Wanted.Kubelet, wanted));
+        var program = PoolKubelet.Read(settings)?.Program;
         var package = KubeletSourceSelector.Package(Wanted.Kubelet, wanted);
-        var isOtherKubelet = settings != NodePoolKubeletOverrides.Write(KubeletSourceSelector.Resolve(Present.Kubelet, present));
+        var isOtherKubelet = settings != PoolKubelet.Write(KubeletSourceSelector.Resolve(Present.Kubelet, present));
         var isOtherPackage = package != KubeletSourceSelector.Package(Present.Kubelet, present);
         if (isOtherKubelet)
             yield return $"the kubelet restarts, from {program?.Image ?? "the machine's own program"}";
@@ -77,8 +76,8 @@ public sealed record PoolChangePreview(string? Name, NodePoolSpec Present, NodeP
             .Where(node =>
                 (
                     returnsToOwn
-                        ? NodeDrainPlanner.ForOwnKubelet(Wanted.Drain)
-                        : NodeDrainPlanner.ForKubelet(Wanted.Drain, node, program?.Version ?? package)
+                        ? DrainPlan.ForOwnKubelet(Wanted.Drain)
+                        : DrainPlan.ForKubelet(Wanted.Drain, node, program?.Version ?? package)
                 )
                     is not null
             )

@@ -12,26 +12,23 @@ internal sealed class ContainerdSettingsCheck(NodePaths paths, HostCommandRunner
     private (string Process, bool IsContainerd1)? _release;
 
     /// <returns>Always an empty list: cpctl can't fix a setting that containerd ignores, so this method throws instead.</returns>
-    /// <exception cref="MachineConfigException">A setting has no effect.</exception>
+    /// <exception cref="MachineException">A setting has no effect.</exception>
     public async Task<IReadOnlyList<MachineConfigDifference>> CompareAsync(MachineConfiguration wanted, CancellationToken cancellationToken)
     {
         if (wanted.Spec.Containerd is not { } spec)
             return [];
 
         var process = (
-            await programs.RunAsync(["systemctl", "show", "--property=MainPID", "--value", SystemctlClient.Containerd], cancellationToken)
+            await programs.RunAsync(["systemctl", "show", "--property=MainPID", "--value", Systemd.Containerd], cancellationToken)
         ).Trim();
         if (process is "0" || Read($"/proc/{process}/cmdline")?.Split('\0') is not [{ Length: > 0 } program, .. var arguments])
             return [];
 
-        if (
-            ContainerdConfigPathFinder.OtherConfig(arguments) is { } other
-            && new FileInfo(paths.At(other)).LinkTarget != ContainerdConfigMerger.Path
-        )
+        if (ContainerdCommandLine.OtherConfig(arguments) is { } other && new FileInfo(paths.At(other)).LinkTarget != ContainerdConfig.Path)
         {
-            throw new MachineConfigException(
-                $"containerd reads {other}, and ignores the pool's settings in {ContainerdConfigMerger.Path}; "
-                    + ContainerdConfigPathFinder.HowToLeave(other)
+            throw new MachineException(
+                $"containerd reads {other}, and ignores the pool's settings in {ContainerdConfig.Path}; "
+                    + ContainerdCommandLine.HowToLeave(other)
             );
         }
 
@@ -42,19 +39,19 @@ internal sealed class ContainerdSettingsCheck(NodePaths paths, HostCommandRunner
             _release = (process, version?.TrimStart('v') is ['1', '.', ..]);
         }
 
-        return Problem(spec, _release!.Value.IsContainerd1) is { } problem ? throw new MachineConfigException(problem) : [];
+        return Problem(spec, _release!.Value.IsContainerd1) is { } problem ? throw new MachineException(problem) : [];
     }
 
     private string? Problem(ContainerdSpec spec, bool isContainerd1)
     {
-        List<string> files = [ContainerdConfigMerger.Path];
+        List<string> files = [ContainerdConfig.Path];
         for (var i = 0; i < files.Count; i++)
         {
             var (file, text) = (files[i], Read(files[i]) ?? "");
-            if (i == 0 && ContainerdConfigMerger.Ignored(text, spec, isContainerd1) is { } ignored)
+            if (i == 0 && ContainerdConfig.Ignored(text, spec, isContainerd1) is { } ignored)
                 return ignored;
 
-            if (i > 0 && ContainerdConfigMerger.Overridden(text, spec, isContainerd1) is { } setting)
+            if (i > 0 && ContainerdConfig.Overridden(text, spec, isContainerd1) is { } setting)
             {
                 return $"containerd imports {file}, which overrides {setting}"
                     + (isContainerd1 ? " (containerd 1 takes a plugin's whole section from an imported file)" : "")
@@ -62,7 +59,7 @@ internal sealed class ContainerdSettingsCheck(NodePaths paths, HostCommandRunner
             }
 
             files.AddRange([
-                .. ContainerdConfigMerger.Imports(text).SelectMany(import => Expand(file, import)).Except(files, StringComparer.Ordinal),
+                .. ContainerdConfig.Imports(text).SelectMany(import => Expand(file, import)).Except(files, StringComparer.Ordinal),
             ]);
         }
 

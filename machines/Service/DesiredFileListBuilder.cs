@@ -30,7 +30,7 @@ internal static class DesiredFileListBuilder
 
     /// <param name="wanted">The configuration, including its Secrets.</param>
     /// <param name="own">Returns a file's text from before cpctl changed it; null when the machine had none.</param>
-    /// <exception cref="MachineConfigException">The configuration can't be applied to this machine.</exception>
+    /// <exception cref="MachineException">The configuration can't be applied to this machine.</exception>
     public static IReadOnlyList<DesiredFile> Of(MachineConfiguration wanted, Func<string, string?> own)
     {
         var spec = wanted.Spec;
@@ -43,18 +43,12 @@ internal static class DesiredFileListBuilder
             files.Add(TimeServers(spec.TimeServers, own));
         if (spec.Containerd is { } containerd)
         {
-            var text = ContainerdConfigMerger.Merge(own(ContainerdConfigMerger.Path), containerd);
-            files.Add(
-                Text(ContainerdConfigMerger.Path, text) with
-                {
-                    Mode = null,
-                    Effects = new([SystemctlClient.Containerd], Reboot: true),
-                }
-            );
+            var text = ContainerdConfig.Merge(own(ContainerdConfig.Path), containerd);
+            files.Add(Text(ContainerdConfig.Path, text) with { Mode = null, Effects = new([Systemd.Containerd], Reboot: true) });
         }
 
         return files.GroupBy(file => file.Path, StringComparer.Ordinal).FirstOrDefault(same => same.Count() > 1) is { } twice
-            ? throw new MachineConfigException($"two settings write {twice.Key}")
+            ? throw new MachineException($"two settings write {twice.Key}")
             : files;
     }
 
@@ -64,7 +58,7 @@ internal static class DesiredFileListBuilder
     /// </summary>
     /// <param name="content">The file's content; null if the file does not exist.</param>
     public static string BootPart(string path, byte[]? content) =>
-        path == ContainerdConfigMerger.Path ? ContainerdConfigMerger.HasSystemdCgroups(Encoding.UTF8.GetString(content ?? [])).ToString()
+        path == ContainerdConfig.Path ? ContainerdConfig.HasSystemdCgroups(Encoding.UTF8.GetString(content ?? [])).ToString()
         : content is null ? "(absent)"
         : Convert.ToHexStringLower(SHA256.HashData(content));
 
@@ -102,7 +96,7 @@ internal static class DesiredFileListBuilder
 
         const string timesyncd = "systemd-timesyncd.service";
         return own($"/lib/systemd/system/{timesyncd}") is null
-            ? throw new MachineConfigException("time servers need chrony or systemd-timesyncd, and the machine has neither")
+            ? throw new MachineException("time servers need chrony or systemd-timesyncd, and the machine has neither")
             : Text(
                 "/etc/systemd/timesyncd.conf.d/zz-cpctl-pool.conf",
                 Lines(["[Time]", "NTP=", $"NTP={string.Join(' ', servers)}"]),

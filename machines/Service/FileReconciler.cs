@@ -86,7 +86,7 @@ internal sealed class FileReconciler(NodePaths paths, MachineChangeLog ledger, H
     private async Task AdoptAsync(DesiredFile file, CancellationToken cancellationToken)
     {
         if (Directory.Exists(paths.At(file.Path)))
-            throw new MachineConfigException($"{file.Path} is a directory");
+            throw new MachineException($"{file.Path} is a directory");
 
         if (!ledger.Entries.Files.ContainsKey(file.Path))
             await CopyAsync(paths.At(file.Path), Original(file.Path), cancellationToken);

@@ -5,7 +5,7 @@ namespace Cpctl.Machines.Service;
 /// <summary>Runs the host's programs non-interactively, each with a time limit.</summary>
 internal sealed class HostCommandRunner(
     Func<string, IReadOnlyList<string>, CancellationToken, Task<ProgramRunResult>> run,
-    MachineServiceActivityTracker? progress = null
+    MachineServiceActivity? progress = null
 )
 {
     /// <summary>The exit code with which timeout(1) reports that the time limit was reached.</summary>
@@ -32,7 +32,7 @@ internal sealed class HostCommandRunner(
     }
 
     /// <returns>What the program printed.</returns>
-    /// <exception cref="MachineConfigException">The program failed.</exception>
+    /// <exception cref="MachineException">The program failed.</exception>
     /// <inheritdoc cref="TryAsync"/>
     public async Task<string> RunAsync(IReadOnlyList<string> command, CancellationToken cancellationToken, string limit = DefaultLimit)
     {
@@ -42,7 +42,7 @@ internal sealed class HostCommandRunner(
 
     /// <summary>Describes why a program failed.</summary>
     /// <param name="what">The program or its purpose.</param>
-    public static MachineConfigException Failure(string what, ProgramRunResult run, string limit = DefaultLimit)
+    public static MachineException Failure(string what, ProgramRunResult run, string limit = DefaultLimit)
     {
         var why = run.ExitCode == TimedOut ? $"it did not end within {limit}" : string.Join(' ', Lines(run.Error).TakeLast(3));
         return new($"{what} failed: {why}");

@@ -51,19 +51,19 @@ internal sealed class KernelParameterReconciler(NodePaths paths, MachineChangeLo
     private async Task SetAsync(string name, string? present, string value, CancellationToken cancellationToken)
     {
         if (present is null)
-            throw new MachineConfigException($"the kernel has no parameter {name}; check the name, or add its module to kernelModules");
+            throw new MachineException($"the kernel has no parameter {name}; check the name, or add its module to kernelModules");
 
         ledger.Update(entries => entries.Sysctls.TryAdd(name, present));
         await WriteAsync(name, value, cancellationToken);
         if (await ReadAsync(name, cancellationToken) is var taken && taken != Words(value))
-            throw new MachineConfigException($"the kernel makes \"{taken}\" of \"{value}\" for {name}; write the value as the kernel does");
+            throw new MachineException($"the kernel makes \"{taken}\" of \"{value}\" for {name}; write the value as the kernel does");
     }
 
     private async Task ReleaseAsync(string name, CancellationToken cancellationToken)
     {
         // Ignore failures: some parameters can't be reverted, and some vanish with their interface. The next boot resets them.
         if (File.Exists(FileOf(name)))
-            await MachineConfigException.ProblemOfAsync(() => WriteAsync(name, ledger.Entries.Sysctls[name], cancellationToken));
+            await MachineException.ProblemOfAsync(() => WriteAsync(name, ledger.Entries.Sysctls[name], cancellationToken));
         ledger.Update(entries => entries.Sysctls.Remove(name));
     }
 
@@ -75,7 +75,7 @@ internal sealed class KernelParameterReconciler(NodePaths paths, MachineChangeLo
         }
         catch (IOException e)
         {
-            throw new MachineConfigException($"the kernel rejects \"{value}\" for {name}: {e.Message}");
+            throw new MachineException($"the kernel rejects \"{value}\" for {name}: {e.Message}");
         }
     }
 }

@@ -12,7 +12,7 @@ internal sealed class KubeletPackageReconciler(NodePaths paths, MachineChangeLog
 
     private KubeletPackageCommands Commands =>
         KubeletPackageCommands.Of(paths)
-        ?? throw new MachineConfigException("a kubelet from a package needs apt or dnf, and the machine has neither");
+        ?? throw new MachineException("a kubelet from a package needs apt or dnf, and the machine has neither");
 
     public async Task<IReadOnlyList<MachineConfigDifference>> CompareAsync(MachineConfiguration wanted, CancellationToken cancellationToken)
     {
@@ -50,19 +50,15 @@ internal sealed class KubeletPackageReconciler(NodePaths paths, MachineChangeLog
     private async Task UpgradeAsync(string? installed, string release, CancellationToken cancellationToken)
     {
         var started = KubeletServiceControl.RecordedProgram(paths) ?? Packaged;
-        if (RealPathResolver.Real(paths.At(started)) != RealPathResolver.Real(paths.At(Packaged)))
-        {
-            throw new MachineConfigException(
-                $"the package would not replace {started}: move that file to {Packaged}, and leave a link to it"
-            );
-        }
+        if (FileLocation.Real(paths.At(started)) != FileLocation.Real(paths.At(Packaged)))
+            throw new MachineException($"the package would not replace {started}: move that file to {Packaged}, and leave a link to it");
 
         // Tolerate a failed refresh: one unreachable source fails it, although another may have the package.
         var refresh = await programs.TryAsync(Commands.Refresh, cancellationToken);
         var offered = await programs.TryAsync(Commands.Offered, cancellationToken);
         var cause = HostCommandRunner.Lines(refresh.Error).FirstOrDefault();
         var version = offered.Output.Split([' ', '\n']).FirstOrDefault(word => IsRelease(word, release))
-            ?? throw new MachineConfigException($"no package source of the machine has kubelet {release}. {cause}".TrimEnd(' ', '.'));
+            ?? throw new MachineException($"no package source of the machine has kubelet {release}. {cause}".TrimEnd(' ', '.'));
         ledger.Update(entries => entries.KubeletBefore ??= installed);
         await InstallAsync(version, cancellationToken);
     }
@@ -72,7 +68,7 @@ internal sealed class KubeletPackageReconciler(NodePaths paths, MachineChangeLog
         var wasHeld = await IsHeldAsync(cancellationToken);
         ledger.Update(entries =>
         {
-            entries.Restarts.Add(SystemctlClient.Kubelet);
+            entries.Restarts.Add(Systemd.Kubelet);
             entries.HoldsKubelet |= !wasHeld;
         });
         await programs.TryAsync(Commands.Prepare, cancellationToken, DownloadLimit);

@@ -15,6 +15,6 @@ internal sealed class MachineChangeLog(NodePaths paths)
     {
         change(Entries);
         MachineJson.Save(paths.MachineLedgerFile, Entries, MachineServiceJson.Default.MachineChangeLogEntries);
-        NodeFileRepairer.UpdateSpare(paths, at => at.MachineLedgerFile);
+        FileRepair.UpdateSpare(paths, at => at.MachineLedgerFile);
     }
 }

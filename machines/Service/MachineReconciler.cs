@@ -20,7 +20,7 @@ internal sealed class MachineReconciler
     {
         (_ledger, _log) = (ledger, log);
         _files = new FileReconciler(paths, ledger, programs);
-        _units = new SystemdUnitReconciler(ledger, new SystemctlClient(programs));
+        _units = new SystemdUnitReconciler(ledger, new Systemd(programs));
         _package = new KubeletPackageReconciler(paths, ledger, programs);
         _staged = new StagedKubeletInstaller(paths, ledger);
         _containerd = new ContainerdSettingsCheck(paths, programs);
@@ -118,7 +118,7 @@ internal sealed class MachineReconciler
     )
     {
         IReadOnlyList<MachineConfigDifference> changes = [];
-        var problem = await MachineConfigException.ProblemOfAsync(async () => changes = await part(wanted, cancellationToken));
+        var problem = await MachineException.ProblemOfAsync(async () => changes = await part(wanted, cancellationToken));
         return (changes, problem);
     }
 
@@ -141,7 +141,7 @@ internal sealed class MachineReconciler
                     return first;
 
                 _log($"changing the machine: {change.Difference}");
-                problem = await MachineConfigException.ProblemOfAsync(change.ApplyAsync);
+                problem = await MachineException.ProblemOfAsync(change.ApplyAsync);
                 first ??= problem;
             }
         }

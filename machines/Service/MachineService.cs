@@ -31,11 +31,11 @@ public sealed class MachineService
     private readonly TimeProvider _time;
     private readonly Action<string> _log;
     private readonly MachineChangeLog _ledger;
-    private readonly SystemctlClient _systemd;
+    private readonly Systemd _systemd;
     private readonly MachineReconciler _settings;
     private readonly OsUpdateInstaller _updates;
     private readonly string _boot;
-    private MachineServiceState _state;
+    private MachineState _state;
     private TimeSpan _nextCheck;
     private TimeSpan _nextUpdatesCheck;
     private MachineUpdatesStatus _found = new();
@@ -48,10 +48,10 @@ public sealed class MachineService
     {
         (_paths, _time, _log) = (paths, time, log);
         _ledger = new MachineChangeLog(paths);
-        _systemd = new SystemctlClient(programs);
+        _systemd = new Systemd(programs);
         _settings = new MachineReconciler(paths, _ledger, programs, log);
         _updates = new OsUpdateInstaller(paths, programs, log);
-        _state = MachineServiceStateStore.State(paths, new NodeFileRepairer(paths, time, log));
+        _state = MachineServiceStateStore.State(paths, new FileRepair(paths, time, log));
         _boot = BootId.OfMachineService(paths);
         // Delay the first drift check: after a boot, units may not have started yet.
         _nextCheck = _nextUpdatesCheck = Uptime + DriftInterval;
@@ -80,7 +80,7 @@ public sealed class MachineService
     public static async Task RunAsync(
         NodePaths paths,
         TextWriter output,
-        MachineServiceActivityTracker progress,
+        MachineServiceActivity progress,
         TimeProvider time,
         CancellationToken cancellationToken
     )
@@ -138,13 +138,13 @@ public sealed class MachineService
         return Save(next);
     }
 
-    private MachineServiceState NoteBoot(MachineServiceState booted)
+    private MachineState NoteBoot(MachineState booted)
     {
         _ledger.Update(entries => entries.AtBoot.Clear());
         return booted;
     }
 
-    private async Task<MachineServiceState> BeginAsync(MachineConfiguration configuration, CancellationToken cancellationToken)
+    private async Task<MachineState> BeginAsync(MachineConfiguration configuration, CancellationToken cancellationToken)
     {
         (_drift, _found, _nextUpdatesCheck) = ([], new() { Kernel = _found.Kernel }, TimeSpan.Zero);
         var begun = _state with { Target = configuration, Phase = MachinePhases.Applying, Failure = null };
@@ -161,11 +161,11 @@ public sealed class MachineService
             : begun;
     }
 
-    private async Task<MachineServiceState> ApplyAsync(CancellationToken cancellationToken)
+    private async Task<MachineState> ApplyAsync(CancellationToken cancellationToken)
     {
         var updatesNeedReboot = false;
         var problem = _state.Target.UpdatesToInstall() is { } policy
-            ? await MachineConfigException.ProblemOfAsync(async () =>
+            ? await MachineException.ProblemOfAsync(async () =>
             {
                 await _updates.InstallAsync(policy, cancellationToken);
                 updatesNeedReboot = await _updates.NeedsRebootAsync(policy, cancellationToken);
@@ -176,10 +176,10 @@ public sealed class MachineService
             : _state.Verifying(Uptime);
     }
 
-    private async Task<MachineServiceState> CommitAsync(CancellationToken cancellationToken) =>
+    private async Task<MachineState> CommitAsync(CancellationToken cancellationToken) =>
         await _settings.UnitProblemAsync(_state.Target, cancellationToken) is { } problem ? _state.GivenUp(problem) : _state.Committed();
 
-    private async Task<MachineServiceState> FallBackAsync(CancellationToken cancellationToken)
+    private async Task<MachineState> FallBackAsync(CancellationToken cancellationToken)
     {
         var problem = await _settings.RevertAsync(_state.Good, cancellationToken);
         if (_state.BootedWithTarget && _settings.NeedsReboot)
@@ -189,18 +189,18 @@ public sealed class MachineService
         return _state with { Phase = MachinePhases.Failed, Failure = failure, BootedWithTarget = false, RebootsBack = false };
     }
 
-    private async Task<MachineServiceState> RebootAsync(MachineServiceState rebooting, CancellationToken cancellationToken)
+    private async Task<MachineState> RebootAsync(MachineState rebooting, CancellationToken cancellationToken)
     {
         Save(rebooting);
         _log("rebooting");
-        _rebootProblem = await MachineConfigException.ProblemOfAsync(() => _systemd.RunAsync(["reboot"], cancellationToken));
+        _rebootProblem = await MachineException.ProblemOfAsync(() => _systemd.RunAsync(["reboot"], cancellationToken));
         return rebooting;
     }
 
     private async Task CheckDriftAsync(CancellationToken cancellationToken)
     {
         _nextCheck = Uptime + DriftInterval;
-        MachineServiceStateStore.Rewrite(_paths, new NodeFileRepairer(_paths, _time, _log), _state);
+        MachineServiceStateStore.Rewrite(_paths, new FileRepair(_paths, _time, _log), _state);
         _spareProblem = MachineServiceStateStore.UpdateSpares(_paths);
         _drift = await _settings.CompareAsync(_state.Good, cancellationToken);
         if (_drift.Count == 0 || !_state.Good.CorrectsDrift)
@@ -212,7 +212,7 @@ public sealed class MachineService
             (_drift, _corrected) = ([], $"{Rfc3339.Seconds(_time.GetUtcNow())}: {string.Join("; ", _drift)}");
     }
 
-    private bool Save(MachineServiceState state)
+    private bool Save(MachineState state)
     {
         if (state == _state)
             return false;

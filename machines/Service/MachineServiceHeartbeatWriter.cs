@@ -17,13 +17,13 @@ public static class MachineServiceHeartbeatWriter
     private static readonly TimeSpan Steady = TimeSpan.FromSeconds(25);
 
     /// <summary>Runs the service and passes its exceptions on, so that systemd restarts it.</summary>
-    public static async Task RunAsync(NodePaths paths, Func<MachineServiceActivityTracker, Task> serve, TimeProvider time)
+    public static async Task RunAsync(NodePaths paths, Func<MachineServiceActivity, Task> serve, TimeProvider time)
     {
         var before = Read(paths);
         var run = before with { Starts = before.Starts + 1, Slow = null };
         Save(paths, run, time);
         var started = time.GetTimestamp();
-        var progress = new MachineServiceActivityTracker(time);
+        var progress = new MachineServiceActivity(time);
         var serving = Task.Run(() => serve(progress));
         while (!serving.IsCompleted)
         {

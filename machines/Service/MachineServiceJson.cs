@@ -10,6 +10,6 @@ namespace Cpctl.Machines.Service;
     RespectNullableAnnotations = true,
     GenerationMode = JsonSourceGenerationMode.Metadata
 )]
-[JsonSerializable(typeof(MachineServiceState))]
+[JsonSerializable(typeof(MachineState))]
 [JsonSerializable(typeof(MachineChangeLogEntries))]
 internal sealed partial class MachineServiceJson : JsonSerializerContext;

@@ -18,12 +18,12 @@ public static class MachineServiceStateStore
     /// Reads the agent's request file for the machine service; null if nothing is requested. A lost file is rebuilt to ask for the
     /// machine's current configuration and no reboot, so that the loss changes nothing.
     /// </summary>
-    public static MachineServiceRequest? Request(NodePaths paths, NodeFileRepairer repair)
+    public static MachineServiceRequest? Request(NodePaths paths, FileRepair repair)
     {
         repair.SetAsideIfDamaged(paths.MachineRequestFile, () => LoadRequest(paths));
         if (
             !File.Exists(paths.MachineRequestFile)
-            && NodeFileRepairer.TryLoad(() => LoadState(paths)) is { Target.Id: not AssignedMachineConfig.NoneId } state
+            && FileRepair.TryLoad(() => LoadState(paths)) is { Target.Id: not AssignedMachineConfig.NoneId } state
         )
         {
             var request = new MachineServiceRequest { Configuration = state.Target, VerifyTimeout = VerifyTimeout };
@@ -34,24 +34,18 @@ public static class MachineServiceStateStore
     }
 
     /// <summary>Reads the machine service's state file, and repairs it and the ledger of the machine's original settings.</summary>
-    internal static MachineServiceState State(NodePaths paths, NodeFileRepairer repair)
+    internal static MachineState State(NodePaths paths, FileRepair repair)
     {
         if (repair.Keep(at => at.MachineLedgerFile, LoadLedger) == FileRepairResult.Damaged)
             repair.SetAside(paths.MachineLedgerFile);
 
         var condition = repair.Keep(at => at.MachineStateFile, LoadState);
-        var state = NodeFileRepairer.TryLoad(() => LoadState(paths)) ?? new();
+        var state = FileRepair.TryLoad(() => LoadState(paths)) ?? new();
         if (condition is FileRepairResult.Sound or FileRepairResult.Missing)
             return state;
 
-        if (
-            NodeFileRepairer.TryLoad(() => LoadRequest(paths))?.Reboot is { } reboot
-            && reboot != state.Rebooted
-            && reboot != state.Rebooting
-        )
-        {
+        if (FileRepair.TryLoad(() => LoadRequest(paths))?.Reboot is { } reboot && reboot != state.Rebooted && reboot != state.Rebooting)
             state = state with { Doubted = reboot };
-        }
 
         Rewrite(paths, repair, state);
         Save(paths, state);
@@ -59,15 +53,10 @@ public static class MachineServiceStateStore
     }
 
     /// <summary>Rewrites the machine service's state file from memory if the file is unusable.</summary>
-    internal static void Rewrite(NodePaths paths, NodeFileRepairer repair, MachineServiceState state)
+    internal static void Rewrite(NodePaths paths, FileRepair repair, MachineState state)
     {
-        if (NodeFileRepairer.TryLoad(() => LoadState(paths)) is null)
-        {
-            repair.Restore(
-                paths.MachineStateFile,
-                JsonSerializer.SerializeToUtf8Bytes(state, MachineServiceJson.Default.MachineServiceState)
-            );
-        }
+        if (FileRepair.TryLoad(() => LoadState(paths)) is null)
+            repair.Restore(paths.MachineStateFile, JsonSerializer.SerializeToUtf8Bytes(state, MachineServiceJson.Default.MachineState));
     }
 
     /// <summary>
@@ -80,15 +69,15 @@ public static class MachineServiceStateStore
         return Update(at => at.MachineLedgerFile, LoadLedger) ?? ofState;
 
         string? Update(Func<NodePaths, string> file, Func<NodePaths, object?> load) =>
-            NodeFileRepairer.TryLoad(() => load(paths)) is not null && NodeFileRepairer.UpdateSpare(paths, file) is { } problem
+            FileRepair.TryLoad(() => load(paths)) is not null && FileRepair.UpdateSpare(paths, file) is { } problem
                 ? $"can't write the spare copy of {paths.OnNode(file(paths))}: {problem}"
                 : null;
     }
 
-    internal static void Save(NodePaths paths, MachineServiceState state)
+    internal static void Save(NodePaths paths, MachineState state)
     {
-        MachineJson.Save(paths.MachineStateFile, state, MachineServiceJson.Default.MachineServiceState);
-        NodeFileRepairer.UpdateSpare(paths, at => at.MachineStateFile);
+        MachineJson.Save(paths.MachineStateFile, state, MachineServiceJson.Default.MachineState);
+        FileRepair.UpdateSpare(paths, at => at.MachineStateFile);
     }
 
     internal static MachineChangeLogEntries? LoadLedger(NodePaths paths) =>
@@ -97,6 +86,6 @@ public static class MachineServiceStateStore
     private static MachineServiceRequest? LoadRequest(NodePaths paths) =>
         MachineJson.Load(paths.MachineRequestFile, MachineJson.Default.MachineServiceRequest);
 
-    private static MachineServiceState? LoadState(NodePaths paths) =>
-        MachineJson.Load(paths.MachineStateFile, MachineServiceJson.Default.MachineServiceState);
+    private static MachineState? LoadState(NodePaths paths) =>
+        MachineJson.Load(paths.MachineStateFile, MachineServiceJson.Default.MachineState);
 }

@@ -14,13 +14,7 @@ internal static class MachineStepPlanner
     /// <param name="boot">The id of the current boot.</param>
     /// <param name="uptime">The time since the boot.</param>
     /// <param name="now">The machine's time, against which the agent's approvals expire.</param>
-    public static MachineStep Next(
-        MachineServiceState state,
-        MachineServiceRequest request,
-        string boot,
-        TimeSpan uptime,
-        DateTimeOffset now
-    )
+    public static MachineStep Next(MachineState state, MachineServiceRequest request, string boot, TimeSpan uptime, DateTimeOffset now)
     {
         if (state.Boot != boot)
         {
@@ -73,7 +67,7 @@ internal static class MachineStepPlanner
         };
     }
 
-    private static MachineServiceState AfterBoot(MachineServiceState state, TimeSpan uptime) =>
+    private static MachineState AfterBoot(MachineState state, TimeSpan uptime) =>
         state.Phase switch
         {
             MachinePhases.RebootRequired => state.Verifying(uptime) with { BootedWithTarget = true },
@@ -93,7 +87,7 @@ internal abstract record MachineStep
 {
     internal sealed record Wait : MachineStep;
 
-    internal sealed record RecordNewBoot(MachineServiceState State) : MachineStep;
+    internal sealed record RecordNewBoot(MachineState State) : MachineStep;
 
     internal sealed record BeginConfigChange(MachineConfiguration Configuration) : MachineStep;
 

@@ -41,11 +41,11 @@ internal sealed record OsUpdateCommands(
     /// </summary>
     public string[]? AskForReboot { get; private init; }
 
-    /// <exception cref="MachineConfigException">The machine has neither apt nor dnf.</exception>
+    /// <exception cref="MachineException">The machine has neither apt nor dnf.</exception>
     public static OsUpdateCommands Of(NodePaths paths, bool onlySecurity) =>
         KubeletPackageCommands.Of(paths) switch
         {
-            null => throw new MachineConfigException("updates need apt or dnf, and the machine has neither"),
+            null => throw new MachineException("updates need apt or dnf, and the machine has neither"),
             { Program: "/usr/bin/apt-get" } apt => Apt(onlySecurity) with
             {
                 Resume = [apt.Prepare, [.. AptInstall, "--fix-broken"]],

@@ -25,27 +25,27 @@ internal sealed class OsUpdateInstaller(NodePaths paths, HostCommandRunner progr
     public async Task<MachineUpdatesStatus> CheckAsync(MachineUpdatesSpec policy, bool hasFailed, CancellationToken cancellationToken)
     {
         var status = new MachineUpdatesStatus();
-        var problem = await MachineConfigException.ProblemOfAsync(async () =>
+        var problem = await MachineException.ProblemOfAsync(async () =>
         {
             status.Kernel = (await programs.RunAsync(["uname", "--kernel-release"], cancellationToken)).Trim();
             var commands = Commands(policy);
 
             // One unreachable package source fails the refresh, but must not block updates from the other sources.
-            status.Problem = await MachineConfigException.ProblemOfAsync(() => programs.RunAsync(commands.Refresh, cancellationToken));
+            status.Problem = await MachineException.ProblemOfAsync(() => programs.RunAsync(commands.Refresh, cancellationToken));
             if (hasFailed && policy.Installs())
                 await ResumeAsync(commands, cancellationToken);
             status.RebootPending = await NeedsRebootAsync(policy, cancellationToken);
             var pending = _checked = await PendingAsync(commands, cancellationToken);
-            (status.Pending, status.Packages) = (pending.Count, NameListFormatter.Of(pending.Select(update => update.Name)));
+            (status.Pending, status.Packages) = (pending.Count, NameList.Of(pending.Select(update => update.Name)));
             if (policy.Installs() && pending.Count > 0)
                 await RunAsync("the download", [.. commands.Install(pending), commands.DownloadOnly], "10m", cancellationToken);
-            status.Id = NodePoolKubeletOverrides.IdOf(string.Join('\n', pending));
+            status.Id = PoolKubelet.IdOf(string.Join('\n', pending));
         });
         return status with { Problem = status.Problem ?? problem };
     }
 
     /// <summary>Installs what the last check has found. Safe to repeat.</summary>
-    /// <exception cref="MachineConfigException">The installation failed, or containerd does not start afterwards.</exception>
+    /// <exception cref="MachineException">The installation failed, or containerd does not start afterwards.</exception>
     public async Task InstallAsync(MachineUpdatesSpec policy, CancellationToken cancellationToken)
     {
         var commands = Commands(policy);
@@ -64,19 +64,19 @@ internal sealed class OsUpdateInstaller(NodePaths paths, HostCommandRunner progr
         var automatic = commands.MarksAsManual
             ? HostCommandRunner.Lines(await programs.RunAsync(["apt-mark", "showauto"], cancellationToken))
             : [];
-        var problem = await MachineConfigException.ProblemOfAsync(() =>
+        var problem = await MachineException.ProblemOfAsync(() =>
             RunAsync("the installation", commands.Install(pending), InstallLimit, cancellationToken)
         );
         if (automatic.Intersect(pending.Select(update => update.Name), StringComparer.Ordinal).ToArray() is { Length: > 0 } dependencies)
             await programs.TryAsync(["apt-mark", "auto", .. dependencies], cancellationToken);
         if (problem is not null)
-            throw new MachineConfigException(problem);
+            throw new MachineException(problem);
 
         // Restart containerd now, while the update is being verified. Otherwise a broken new binary would fail only at some later boot.
-        var systemd = new SystemctlClient(programs);
+        var systemd = new Systemd(programs);
         await systemd.RunAsync(["daemon-reload"], cancellationToken);
-        if ((await systemd.StateAsync(SystemctlClient.Containerd, cancellationToken)).Exists)
-            await systemd.RestartAsync(SystemctlClient.Containerd, cancellationToken);
+        if ((await systemd.StateAsync(Systemd.Containerd, cancellationToken)).Exists)
+            await systemd.RestartAsync(Systemd.Containerd, cancellationToken);
     }
 
     public async Task<bool> NeedsRebootAsync(MachineUpdatesSpec policy, CancellationToken cancellationToken) =>

@@ -41,7 +41,7 @@ internal sealed class StagedKubeletInstaller(NodePaths paths, MachineChangeLog l
 
     private Task ReplaceAsync(string kubelet, string? keepAs)
     {
-        ledger.Update(entries => entries.Restarts.Add(SystemctlClient.Kubelet));
+        ledger.Update(entries => entries.Restarts.Add(Systemd.Kubelet));
         File.Replace(kubelet, Installed, keepAs);
         return Task.CompletedTask;
     }

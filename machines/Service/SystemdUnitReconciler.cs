@@ -4,7 +4,7 @@ using Cpctl.Machines.Configuration;
 namespace Cpctl.Machines.Service;
 
 /// <summary>Manages whether units run and are enabled, and performs the restarts that changed files need.</summary>
-internal sealed class SystemdUnitReconciler(MachineChangeLog ledger, SystemctlClient systemd)
+internal sealed class SystemdUnitReconciler(MachineChangeLog ledger, Systemd systemd)
 {
     /// <summary>Restores the original state of units that are no longer configured.</summary>
     public Task<IReadOnlyList<MachineConfigDifference>> ReleasedAsync(MachineConfiguration wanted, CancellationToken cancellationToken) =>
@@ -34,10 +34,10 @@ internal sealed class SystemdUnitReconciler(MachineChangeLog ledger, SystemctlCl
         CancellationToken cancellationToken
     )
     {
-        if (ledger.Entries.Restarts.Contains(SystemctlClient.Kubelet))
+        if (ledger.Entries.Restarts.Contains(Systemd.Kubelet))
         {
             await systemd.RunAsync(["daemon-reload"], cancellationToken);
-            ledger.Update(entries => entries.Restarts.Remove(SystemctlClient.Kubelet));
+            ledger.Update(entries => entries.Restarts.Remove(Systemd.Kubelet));
         }
 
         return await RestartsAsync(wanted, cancellationToken);
@@ -97,14 +97,14 @@ internal sealed class SystemdUnitReconciler(MachineChangeLog ledger, SystemctlCl
         await systemd.RunAsync(["daemon-reload"], cancellationToken);
         var canRestart =
             Path.GetExtension(unit) is ".service" or ".socket" or ".timer" or ".path" && !unit.Contains("@.", StringComparison.Ordinal);
-        var isEssential = unit is SystemctlClient.Kubelet or SystemctlClient.Containerd;
+        var isEssential = unit is Systemd.Kubelet or Systemd.Containerd;
         var problem =
             canRestart && (isEssential || await systemd.StateAsync(unit, cancellationToken) is { Exists: true, Activity: not "inactive" })
-                ? await MachineConfigException.ProblemOfAsync(() => systemd.RestartAsync(unit, cancellationToken))
+                ? await MachineException.ProblemOfAsync(() => systemd.RestartAsync(unit, cancellationToken))
                 : null;
         // Try the restart only once: a unit that was already broken must not fail every later configuration.
         ledger.Update(entries => entries.Restarts.Remove(unit));
         if (problem is not null)
-            throw new MachineConfigException(problem);
+            throw new MachineException(problem);
     }
 }

@@ -4,7 +4,7 @@ using Grpc.Core;
 namespace Cpctl.NodeLocal.Cri;
 
 /// <summary>CRI v1 over the runtime's unix socket.</summary>
-public sealed class CriClient : ICriClient, IDisposable
+public sealed class CriClient : ICri, IDisposable
 {
     /// <summary>The error that containerd returns for every call while it is starting and loading its containers.</summary>
     private const string StillStarting = "server is not initialized yet";

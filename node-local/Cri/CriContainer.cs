@@ -1,6 +1,6 @@
 namespace Cpctl.NodeLocal.Cri;
 
-/// <summary>A container as listed; <see cref="ICriClient.TryGetContainerAsync"/> returns the details.</summary>
+/// <summary>A container as listed; <see cref="ICri.TryGetContainerAsync"/> returns the details.</summary>
 /// <param name="Attempt">The kubelet's restart count.</param>
 public sealed record CriContainer(
     string Id,
@@ -29,7 +29,7 @@ public enum CriContainerState
 /// <param name="FinishedAt">Null while it runs.</param>
 /// <param name="ExitCode">Meaningful when exited.</param>
 /// <param name="Reason">E.g. Completed, Error, OOMKilled.</param>
-/// <param name="LogPath">The log file on the node; see <see cref="ContainerLogReader"/>.</param>
+/// <param name="LogPath">The log file on the node; see <see cref="ContainerLog"/>.</param>
 public sealed record CriContainerStatus(
     string Id,
     string Name,

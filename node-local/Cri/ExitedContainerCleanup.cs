@@ -6,7 +6,7 @@ namespace Cpctl.NodeLocal.Cri;
 /// (https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#restart-policy). Their exits would also count as failures of the new
 /// run.
 /// </summary>
-public sealed class ExitedContainerCleanup(ICriClient cri, string nodeName)
+public sealed class ExitedContainerCleanup(ICri cri, string nodeName)
 {
     /// <summary>Removes exited containers and stopped sandboxes. Their logs stay in /var/log/pods until the kubelet deletes them.</summary>
     public async Task ForgetAsync(string podName, CancellationToken cancellationToken)

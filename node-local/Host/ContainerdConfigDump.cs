@@ -19,7 +19,7 @@ public sealed class ContainerdConfigDump(string text)
 
     /// <summary>The image from which the runtime makes every pod's sandbox; null when the runtime does not name it.</summary>
     /// <exception cref="CriException">The runtime does not answer.</exception>
-    public static async Task<string?> SandboxImageAsync(IHost host, ICriClient cri, NodePaths paths, CancellationToken cancellationToken) =>
+    public static async Task<string?> SandboxImageAsync(IHost host, ICri cri, NodePaths paths, CancellationToken cancellationToken) =>
         (await cri.SettingsAsync(cancellationToken)).SandboxImage ?? (await ReadAsync(host, paths, cancellationToken))?.SandboxImage;
 
     /// <summary>

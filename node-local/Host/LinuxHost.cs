@@ -22,7 +22,7 @@ public sealed class LinuxHost : IHost
 
     public bool HasSwap => File.Exists("/proc/swaps") && File.ReadLines("/proc/swaps").Skip(1).Any(line => line.Length > 0);
 
-    public IReadOnlySet<string> CgroupControllers => CgroupControllerReader.Read("/sys/fs/cgroup", "/proc/mounts");
+    public IReadOnlySet<string> CgroupControllers => Cgroups.Read("/sys/fs/cgroup", "/proc/mounts");
 
     public IPAddress? PrimaryAddress => HostAddresses.Primary;
 
@@ -30,7 +30,7 @@ public sealed class LinuxHost : IHost
 
     public IReadOnlyList<NetworkLink> Links => NetworkLink.All;
 
-    public IPAddress? DualStackAddress(IPAddress first) => NodeLocal.DualStackAddressFinder.Of(first);
+    public IPAddress? DualStackAddress(IPAddress first) => NodeLocal.DualStackAddress.Of(first);
 
     public IReadOnlyList<ListeningPort> ListeningPorts() => ListeningPortScanner.Read("/proc");
 
@@ -47,11 +47,7 @@ public sealed class LinuxHost : IHost
             {
                 var arguments = File.ReadAllText(Path.Combine(process, "cmdline")).Split('\0', StringSplitOptions.RemoveEmptyEntries);
                 if (arguments.Length > 0 && Path.GetFileName(arguments[0]) == name)
-                {
-                    found.Add(
-                        new RunningProcess(id, arguments, CgroupControllerReader.ServiceOf(File.ReadLines(Path.Combine(process, "cgroup"))))
-                    );
-                }
+                    found.Add(new RunningProcess(id, arguments, Cgroups.ServiceOf(File.ReadLines(Path.Combine(process, "cgroup")))));
             }
             catch (Exception e) when (e is IOException or UnauthorizedAccessException)
             {

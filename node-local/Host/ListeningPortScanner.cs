@@ -10,12 +10,12 @@ public static class ListeningPortScanner
     public static IReadOnlyList<IPEndPoint> Of(string proc, int processId)
     {
         var own = SocketsOf(Path.Combine(proc, processId.ToString(CultureInfo.InvariantCulture))).ToHashSet(StringComparer.Ordinal);
-        return [.. TcpListenerTableReader.Addresses(proc).Where(socket => own.Contains(socket.Inode)).Select(socket => socket.Address)];
+        return [.. TcpListeners.Addresses(proc).Where(socket => own.Contains(socket.Inode)).Select(socket => socket.Address)];
     }
 
     public static IReadOnlyList<ListeningPort> Read(string proc)
     {
-        var sockets = TcpListenerTableReader.Read(proc).DistinctBy(socket => socket.Port).OrderBy(socket => socket.Port).ToList();
+        var sockets = TcpListeners.Read(proc).DistinctBy(socket => socket.Port).OrderBy(socket => socket.Port).ToList();
         var owners = FindOwners(proc, [.. sockets.Select(socket => socket.Inode)]);
         return [.. sockets.Select(socket => new ListeningPort(socket.Port, owners.GetValueOrDefault(socket.Inode)))];
     }

@@ -35,12 +35,7 @@ public static partial class RuntimeSocketSelector
 
         if (socket is not null)
             return paths.WithRuntime(socket);
-        string[] present =
-        [
-            .. new[] { ContainerRuntimeSocketPaths.Containerd, ContainerRuntimeSocketPaths.Crio }.Where(known =>
-                Path.Exists(paths.At(known))
-            ),
-        ];
+        string[] present = [.. new[] { RuntimeSockets.Containerd, RuntimeSockets.Crio }.Where(known => Path.Exists(paths.At(known)))];
         return present.Length < 2
             ? paths.WithRuntime(present.FirstOrDefault())
             : throw new CpctlException(
@@ -56,7 +51,7 @@ public static partial class RuntimeSocketSelector
     {
         try
         {
-            return NodeIdentity.TryLoad(paths) is { } identity ? identity.RuntimeSocket ?? ContainerRuntimeSocketPaths.Containerd : null;
+            return NodeIdentity.TryLoad(paths) is { } identity ? identity.RuntimeSocket ?? RuntimeSockets.Containerd : null;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException)
         {
@@ -73,7 +68,7 @@ public static partial class RuntimeSocketSelector
                 ExitCode.BadInput,
                 $"--cri-socket can't be {given}",
                 $"it must be the absolute path of a socket, of at most {LongestSocket} letters, digits, dots, dashes and underscores",
-                $"Write, for example, --cri-socket unix://{ContainerRuntimeSocketPaths.Containerd}"
+                $"Write, for example, --cri-socket unix://{RuntimeSockets.Containerd}"
             );
         }
 

@@ -17,26 +17,25 @@ public static class PrivilegedPod
     /// <param name="command">The subcommand of <c>cpctl machine</c> that the pod runs.</param>
     public static JsonObject Manifest(ObjectMeta metadata, string node, string? image, string command)
     {
-        var pod = YamlJsonConverter
-            .Read(
-                $$"""
-                apiVersion: v1
-                kind: Pod
-                spec:
-                  hostNetwork: true
-                  hostPID: true
-                  restartPolicy: Never
-                  terminationGracePeriodSeconds: 1
-                  automountServiceAccountToken: false
-                  tolerations: [{operator: Exists}]
-                  containers:
-                  - name: {{Container}}
-                    imagePullPolicy: IfNotPresent
-                    command: [{{ComponentNames.CpctlPath}}, machine, {{command}}]
-                    securityContext: {privileged: true, runAsUser: 0}
-                    terminationMessagePolicy: FallbackToLogsOnError
-                """
-            )!
+        var pod = Yaml.Read(
+                    $$"""
+                    apiVersion: v1
+                    kind: Pod
+                    spec:
+                      hostNetwork: true
+                      hostPID: true
+                      restartPolicy: Never
+                      terminationGracePeriodSeconds: 1
+                      automountServiceAccountToken: false
+                      tolerations: [{operator: Exists}]
+                      containers:
+                      - name: {{Container}}
+                        imagePullPolicy: IfNotPresent
+                        command: [{{ComponentNames.CpctlPath}}, machine, {{command}}]
+                        securityContext: {privileged: true, runAsUser: 0}
+                        terminationMessagePolicy: FallbackToLogsOnError
+                    """
+                )!
             .AsObject();
         pod["metadata"] = JsonSerializer.SerializeToNode(metadata, ApiJson.Default.ObjectMeta);
         pod["spec"]!["nodeName"] = node;

@@ -33,11 +33,11 @@ internal sealed class RemoteJobConsole
     public CommandStdStreams Open(bool isTerminal, CancellationToken interruption) =>
         new(
             new RemoteStdinReader(this, interruption),
-            Writer(RemoteJobFrameKind.Output),
-            Writer(RemoteJobFrameKind.Error),
+            Writer(FrameKind.Output),
+            Writer(FrameKind.Error),
             isTerminal,
             () => Stream.Null,
-            () => StreamOf(RemoteJobFrameKind.Output)
+            () => StreamOf(FrameKind.Output)
         );
 
     /// <summary>
@@ -50,7 +50,7 @@ internal sealed class RemoteJobConsole
             return (_output.Skip(offset).ToArray(), _answer is null ? null : _questions, _exitCode, _changed.Task);
     }
 
-    /// <summary>Passes the text of a <see cref="RemoteJobFrameKind.Answer"/> to the command, unless it answers an earlier prompt.</summary>
+    /// <summary>Passes the text of a <see cref="FrameKind.Answer"/> to the command, unless it answers an earlier prompt.</summary>
     public void Answer(string text)
     {
         lock (_gate)
@@ -62,11 +62,10 @@ internal sealed class RemoteJobConsole
 
     public void End(int exitCode) => Change(() => _exitCode = exitCode);
 
-    private TextWriter Writer(RemoteJobFrameKind kind) =>
+    private TextWriter Writer(FrameKind kind) =>
         TextWriter.Synchronized(new StreamWriter(StreamOf(kind), new UTF8Encoding(false), 1 << 14) { AutoFlush = true });
 
-    private ByteCallbackStream StreamOf(RemoteJobFrameKind kind) =>
-        new(Stream.Null, bytes => Append(RemoteJobFrame.Split(kind, bytes.ToArray())));
+    private ByteCallbackStream StreamOf(FrameKind kind) => new(Stream.Null, bytes => Append(RemoteJobFrame.Split(kind, bytes.ToArray())));
 
     private void Append(RemoteJobFrame[] frames) => Change(() => _output.AddRange(frames));
 

@@ -7,7 +7,7 @@ using System.Threading.Channels;
 namespace Cpctl.NodeLocal.Jobs;
 
 /// <summary>One message between the workstation and a job. A change that breaks either side needs a new protocol version.</summary>
-public sealed record RemoteJobFrame(RemoteJobFrameKind Kind, byte[] Payload)
+public sealed record RemoteJobFrame(FrameKind Kind, byte[] Payload)
 {
     public string Text => Encoding.UTF8.GetString(Payload);
 
@@ -17,16 +17,16 @@ public sealed record RemoteJobFrame(RemoteJobFrameKind Kind, byte[] Payload)
             ? number
             : throw new ChannelClosedException($"the frame {Kind} has no number");
 
-    public static RemoteJobFrame Of(RemoteJobFrameKind kind, string text = "") => new(kind, Encoding.UTF8.GetBytes(text));
+    public static RemoteJobFrame Of(FrameKind kind, string text = "") => new(kind, Encoding.UTF8.GetBytes(text));
 
-    public static RemoteJobFrame Of(RemoteJobFrameKind kind, int number) => Of(kind, number.ToString(CultureInfo.InvariantCulture));
+    public static RemoteJobFrame Of(FrameKind kind, int number) => Of(kind, number.ToString(CultureInfo.InvariantCulture));
 
-    public static RemoteJobFrame Of<T>(RemoteJobFrameKind kind, T value, JsonTypeInfo<T> type) =>
+    public static RemoteJobFrame Of<T>(FrameKind kind, T value, JsonTypeInfo<T> type) =>
         new(kind, JsonSerializer.SerializeToUtf8Bytes(value, type));
 
     /// <summary>Splits bytes into as many frames as they need.</summary>
-    public static RemoteJobFrame[] Split(RemoteJobFrameKind kind, byte[] bytes) =>
-        [.. bytes.Chunk(RemoteJobFrameChannel.LongestPayload).Select(part => new RemoteJobFrame(kind, part))];
+    public static RemoteJobFrame[] Split(FrameKind kind, byte[] bytes) =>
+        [.. bytes.Chunk(FrameChannel.LongestPayload).Select(part => new RemoteJobFrame(kind, part))];
 
     /// <exception cref="ChannelClosedException">The payload is not a JSON object of the given type.</exception>
     public T Read<T>(JsonTypeInfo<T> type)
@@ -43,12 +43,12 @@ public sealed record RemoteJobFrame(RemoteJobFrameKind Kind, byte[] Payload)
     }
 }
 
-public enum RemoteJobFrameKind
+public enum FrameKind
 {
     /// <summary>The workstation's first frame, with the number of output frames that it has already received.</summary>
     Attach = 0,
 
-    /// <summary>The job's first frame, with its <see cref="RemoteJobHandshake"/>.</summary>
+    /// <summary>The job's first frame, with its <see cref="JobGreeting"/>.</summary>
     Greeting = 1,
 
     /// <summary>The name of a file, whose content follows in <see cref="Data"/> frames. Both sides send files.</summary>

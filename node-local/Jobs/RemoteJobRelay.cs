@@ -9,7 +9,7 @@ namespace Cpctl.NodeLocal.Jobs;
 /// The process that ssh or a pod starts on a node for a remote command. It starts the <see cref="RemoteJobServer"/> if none runs, and
 /// copies bytes between the job's socket and its own standard streams.
 /// </summary>
-public sealed class RemoteJobRelay(NodeCommandDependencies services, RemoteJobPaths run)
+public sealed class RemoteJobRelay(NodeServices services, RemoteJobPaths run)
 {
     /// <summary>The version of the frame protocol, which the workstation passes as the relay's first argument.</summary>
     public const string Protocol = "1";

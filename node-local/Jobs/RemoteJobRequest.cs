@@ -24,9 +24,9 @@ public delegate Task<int> JobCommand(RemoteJobRequest request, CommandStdStreams
 /// <summary>What a job tells each workstation that attaches.</summary>
 /// <param name="Directory">The job's <see cref="RemoteJobPaths.Work"/>.</param>
 /// <param name="StartedAt">When the command began; null if the job still waits for one.</param>
-public sealed record RemoteJobHandshake(string Directory, DateTimeOffset? StartedAt);
+public sealed record JobGreeting(string Directory, DateTimeOffset? StartedAt);
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
 [JsonSerializable(typeof(RemoteJobRequest))]
-[JsonSerializable(typeof(RemoteJobHandshake))]
+[JsonSerializable(typeof(JobGreeting))]
 public sealed partial class RemoteJobJson : JsonSerializerContext;

@@ -10,7 +10,7 @@ namespace Cpctl.NodeLocal.Jobs;
 /// The process that runs one command on a node for a workstation. It listens on a socket, receives the command and its files, and sends
 /// the output and the result to every workstation that attaches. It removes its files when it ends.
 /// </summary>
-public sealed class RemoteJobServer(NodeCommandDependencies services, RemoteJobPaths run, JobCommand command)
+public sealed class RemoteJobServer(NodeServices services, RemoteJobPaths run, JobCommand command)
 {
     private static readonly TimeSpan Tick = TimeSpan.FromSeconds(1);
 
@@ -62,7 +62,7 @@ public sealed class RemoteJobServer(NodeCommandDependencies services, RemoteJobP
         lock (_gate)
         {
             var continues = _continues && !_interrupted.Task.IsCompleted;
-            return _clients == 0 && RemoteJobDisconnectPolicy.IsOver(_console.Phase, continues, services.Time.GetElapsedTime(_aloneSince));
+            return _clients == 0 && JobDisconnectPolicy.IsOver(_console.Phase, continues, services.Time.GetElapsedTime(_aloneSince));
         }
     }
 
@@ -76,11 +76,11 @@ public sealed class RemoteJobServer(NodeCommandDependencies services, RemoteJobP
     {
         await using var stream = new NetworkStream(socket, ownsSocket: true);
         using var connection = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var (client, token) = (new RemoteJobFrameChannel(stream, stream), connection.Token);
+        var (client, token) = (new FrameChannel(stream, stream), connection.Token);
         try
         {
             var first = await client.ReadAsync(token);
-            if (first.Kind == RemoteJobFrameKind.Forward)
+            if (first.Kind == FrameKind.Forward)
                 await PortForward.ServeAsync(stream, first.Number, token);
             else
                 await AttachAsync(client, first.Number, token);
@@ -95,17 +95,14 @@ public sealed class RemoteJobServer(NodeCommandDependencies services, RemoteJobP
         }
     }
 
-    private async Task AttachAsync(RemoteJobFrameChannel client, int offset, CancellationToken token)
+    private async Task AttachAsync(FrameChannel client, int offset, CancellationToken token)
     {
         CountClient(1);
         try
         {
             var setup = new RemoteJobUploadReceiver(services, run, command);
             var greeting = Admit(setup);
-            await client.WriteAsync(
-                RemoteJobFrame.Of(RemoteJobFrameKind.Greeting, greeting, RemoteJobJson.Default.RemoteJobHandshake),
-                token
-            );
+            await client.WriteAsync(RemoteJobFrame.Of(FrameKind.Greeting, greeting, RemoteJobJson.Default.JobGreeting), token);
             if (greeting.StartedAt is null)
             {
                 if (await setup.ReceiveAsync(client, token) is { } request)
@@ -123,13 +120,13 @@ public sealed class RemoteJobServer(NodeCommandDependencies services, RemoteJobP
     }
 
     /// <summary>Lets only the most recent connection upload the command's files, because all would write to the same paths.</summary>
-    private RemoteJobHandshake Admit(RemoteJobUploadReceiver setup)
+    private JobGreeting Admit(RemoteJobUploadReceiver setup)
     {
         lock (_gate)
         {
             _setup?.Supersede();
             _setup = setup;
-            return new RemoteJobHandshake(run.Work, _startedAt);
+            return new JobGreeting(run.Work, _startedAt);
         }
     }
 
@@ -139,29 +136,29 @@ public sealed class RemoteJobServer(NodeCommandDependencies services, RemoteJobP
             (_clients, _aloneSince) = (_clients + change, services.Time.GetTimestamp());
     }
 
-    private async Task ReceiveAsync(RemoteJobFrameChannel client, CancellationToken cancellationToken)
+    private async Task ReceiveAsync(FrameChannel client, CancellationToken cancellationToken)
     {
         while (true)
         {
             // Time out a silent workstation here, because sshd keeps a connection open for two hours after its client has lost the network.
-            using var silence = new TimeoutToken(RemoteJobDisconnectPolicy.Grace, services.Time, cancellationToken);
+            using var silence = new TimeoutToken(JobDisconnectPolicy.Grace, services.Time, cancellationToken);
             var frame = await client.ReadAsync(silence.Token);
             switch (frame.Kind)
             {
-                case RemoteJobFrameKind.Answer:
+                case FrameKind.Answer:
                     _console.Answer(frame.Text);
                     break;
-                case RemoteJobFrameKind.Interrupt:
+                case FrameKind.Interrupt:
                     _interrupted.TrySetResult();
                     break;
-                case RemoteJobFrameKind.Done:
+                case FrameKind.Done:
                     _done.TrySetResult();
                     break;
             }
         }
     }
 
-    private async Task SendAsync(RemoteJobFrameChannel client, int offset, CancellationToken cancellationToken)
+    private async Task SendAsync(FrameChannel client, int offset, CancellationToken cancellationToken)
     {
         int? asked = null;
         while (true)
@@ -170,13 +167,13 @@ public sealed class RemoteJobServer(NodeCommandDependencies services, RemoteJobP
             offset += output.Length;
             await client.WriteAllAsync(output, cancellationToken);
             if (question is { } number && number != asked)
-                await client.WriteAsync(RemoteJobFrame.Of(RemoteJobFrameKind.Question, number), cancellationToken);
+                await client.WriteAsync(RemoteJobFrame.Of(FrameKind.Question, number), cancellationToken);
             asked = question;
             if (exitCode is { } code)
             {
                 if (Directory.Exists(run.Results) && Directory.GetFiles(run.Results) is [var result])
                     await client.SendFileAsync(Path.GetFileName(result), result, cancellationToken);
-                await client.WriteAsync(RemoteJobFrame.Of(RemoteJobFrameKind.Exit, code), cancellationToken);
+                await client.WriteAsync(RemoteJobFrame.Of(FrameKind.Exit, code), cancellationToken);
                 await Task.Delay(Timeout.InfiniteTimeSpan, services.Time, cancellationToken);
             }
 

@@ -5,7 +5,7 @@ using Cpctl.NodeLocal.Host;
 namespace Cpctl.NodeLocal.Jobs;
 
 /// <summary>Receives a remote command's files and decryption keys from the workstation, and answers its queries about backups.</summary>
-internal sealed class RemoteJobUploadReceiver(NodeCommandDependencies services, RemoteJobPaths run, JobCommand command)
+internal sealed class RemoteJobUploadReceiver(NodeServices services, RemoteJobPaths run, JobCommand command)
 {
     /// <summary>The disk space that uploaded files must leave free, because etcd stops when its disk is full.</summary>
     private const long Reserve = 1L << 30;
@@ -26,7 +26,7 @@ internal sealed class RemoteJobUploadReceiver(NodeCommandDependencies services, 
     }
 
     /// <returns>The command to run; null if the workstation sends none.</returns>
-    public async Task<RemoteJobRequest?> ReceiveAsync(RemoteJobFrameChannel client, CancellationToken cancellationToken)
+    public async Task<RemoteJobRequest?> ReceiveAsync(FrameChannel client, CancellationToken cancellationToken)
     {
         while (true)
         {
@@ -34,18 +34,18 @@ internal sealed class RemoteJobUploadReceiver(NodeCommandDependencies services, 
             RequireCurrent();
             switch (frame.Kind)
             {
-                case RemoteJobFrameKind.File or RemoteJobFrameKind.Data when _failure is null:
+                case FrameKind.File or FrameKind.Data when _failure is null:
                     Store(frame);
                     break;
-                case RemoteJobFrameKind.Input:
+                case FrameKind.Input:
                     _input.AddRange(frame.Payload);
                     break;
-                case RemoteJobFrameKind.Query:
+                case FrameKind.Query:
                     await AnswerAsync(client, frame.Read(RemoteJobJson.Default.RemoteJobRequest), cancellationToken);
                     break;
-                case RemoteJobFrameKind.Start:
+                case FrameKind.Start:
                     return frame.Read(RemoteJobJson.Default.RemoteJobRequest);
-                case RemoteJobFrameKind.Done:
+                case FrameKind.Done:
                     return null;
             }
         }
@@ -69,13 +69,13 @@ internal sealed class RemoteJobUploadReceiver(NodeCommandDependencies services, 
         return request with { Arguments = [.. request.Arguments, "--identity", run.Keys] };
     }
 
-    private async Task AnswerAsync(RemoteJobFrameChannel client, RemoteJobRequest query, CancellationToken cancellationToken)
+    private async Task AnswerAsync(FrameChannel client, RemoteJobRequest query, CancellationToken cancellationToken)
     {
         var console = new RemoteJobConsole();
         using var input = new StringReader(Encoding.UTF8.GetString(_input.ToArray()));
         _input.Clear();
         var exitCode = await command(query, console.Open(isTerminal: false, cancellationToken) with { In = input }, cancellationToken);
-        await client.WriteAllAsync([.. console.Since(0).Output, RemoteJobFrame.Of(RemoteJobFrameKind.Exit, exitCode)], cancellationToken);
+        await client.WriteAllAsync([.. console.Since(0).Output, RemoteJobFrame.Of(FrameKind.Exit, exitCode)], cancellationToken);
     }
 
     /// <summary>
@@ -85,7 +85,7 @@ internal sealed class RemoteJobUploadReceiver(NodeCommandDependencies services, 
     {
         try
         {
-            if (frame.Kind == RemoteJobFrameKind.File)
+            if (frame.Kind == FrameKind.File)
             {
                 _file = Path.Combine(run.Work, frame.Text);
                 run.CreateWork();
@@ -95,7 +95,7 @@ internal sealed class RemoteJobUploadReceiver(NodeCommandDependencies services, 
             }
 
             _storedBytes += frame.Payload.Length;
-            if (_storedBytes > RemoteJobFrameChannel.LongestPayload && services.Host.FreeBytes(run.Work) < Reserve)
+            if (_storedBytes > FrameChannel.LongestPayload && services.Host.FreeBytes(run.Work) < Reserve)
                 throw new IOException($"they would leave less than {Reserve >> 30} GiB free");
             File.AppendAllBytes(_file, frame.Payload);
         }

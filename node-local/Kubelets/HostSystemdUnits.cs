@@ -23,7 +23,7 @@ internal static class HostSystemdUnits
     /// the kubelet's slices conflict with shutdown.target, so systemd would otherwise stop all containers at once, including the agent.
     /// </summary>
     private const string KeepContainers = $"""
-        {KubeletSystemdUnits.Mark}
+        {KubeletUnits.Mark}
         [Unit]
         Before={Shutdown}
 
@@ -52,7 +52,7 @@ internal static class HostSystemdUnits
     /// </summary>
     private static string Repairing(NodePaths paths, string bin) =>
         $"""
-            {KubeletSystemdUnits.Mark}
+            {KubeletUnits.Mark}
             [Unit]
             Description=Repair what cpctl's agent needs to start
             After=local-fs.target remote-fs.target
@@ -71,7 +71,7 @@ internal static class HostSystemdUnits
 
     private static string Watch(NodePaths paths) =>
         $"""
-            {KubeletSystemdUnits.Mark}
+            {KubeletUnits.Mark}
             [Unit]
             Description=Start the machine service on request of cpctl's agent
 
@@ -85,7 +85,7 @@ internal static class HostSystemdUnits
 
     private static string Serve(NodePaths paths, string machine) =>
         $"""
-            {KubeletSystemdUnits.Mark}
+            {KubeletUnits.Mark}
             [Unit]
             Description=Configure and reboot the machine for cpctl's agent
             ConditionPathExists={paths.OnNode(paths.MachineRequestFile)}
@@ -106,11 +106,11 @@ internal static class HostSystemdUnits
     /// </summary>
     private static string HandOver(NodePaths paths, string machine) =>
         $"""
-            {KubeletSystemdUnits.Mark}
+            {KubeletUnits.Mark}
             [Unit]
             Description=Hand the node's work to other nodes before a shutdown
             After=containerd.service network.target
-            Before={KubeletSystemdUnits.Kubelet}
+            Before={KubeletUnits.Kubelet}
 
             [Service]
             Type=oneshot

@@ -10,7 +10,7 @@ namespace Cpctl.NodeLocal.Kubelets;
 /// Pulls the images that a node needs before its kubelet starts, which reveals pull errors early. This is also the only way to get the
 /// sandbox (pause) image from a private registry, because containerd pulls that image without the kubelet's credentials.
 /// </summary>
-public sealed class ImagePrePuller(IHost host, ICriClient cri, NodePaths paths)
+public sealed class ImagePrePuller(IHost host, ICri cri, NodePaths paths)
 {
     /// <param name="pause">The configured sandbox image, used if the runtime reports none; null if none is configured.</param>
     /// <param name="images">Images of the first pods.</param>

@@ -10,7 +10,7 @@ namespace Cpctl.NodeLocal.Kubelets;
 /// relevant logs.
 /// </summary>
 /// <param name="pods">Name prefixes of the pods whose logs are quoted.</param>
-public sealed class KubeletConditionWaiter(NodeCommandDependencies services, ICriClient cri, Polling polling, IReadOnlyList<string> pods)
+public sealed class KubeletConditionWaiter(NodeServices services, ICri cri, Polling polling, IReadOnlyList<string> pods)
 {
     private const int LogLines = 10;
 
@@ -43,10 +43,7 @@ public sealed class KubeletConditionWaiter(NodeCommandDependencies services, ICr
         catch (CpctlException e)
         {
             var ofRuntime = await RuntimeLogsAsync(started, cancellationToken);
-            var ofKubelet = await new SystemdJournalReader(services.Host, KubeletSystemdUnits.Kubelet).QuoteAsync(
-                started,
-                cancellationToken
-            );
+            var ofKubelet = await new UnitJournal(services.Host, KubeletUnits.Kubelet).QuoteAsync(started, cancellationToken);
             throw new CpctlException(e.Code, e.What, string.Join('\n', ofRuntime.Concat(ofKubelet).Prepend(e.Why)), e.Remedy, e);
         }
     }
@@ -65,7 +62,7 @@ public sealed class KubeletConditionWaiter(NodeCommandDependencies services, ICr
                     .MaxBy(one => one.CreatedAt);
                 if (newest is null || await cri.TryGetContainerAsync(newest.Id, cancellationToken) is not { } status)
                     continue;
-                if (ContainerLogReader.ReadLastLines(services.Paths.At(status.LogPath), LogLines) is { Count: > 0 } lines)
+                if (ContainerLog.ReadLastLines(services.Paths.At(status.LogPath), LogLines) is { Count: > 0 } lines)
                     quoted.AddRange(lines.Select(line => $"  {line}").Prepend($"the last lines of {pod}:"));
             }
 
@@ -73,7 +70,7 @@ public sealed class KubeletConditionWaiter(NodeCommandDependencies services, ICr
         }
         catch (CriException e)
         {
-            return [e.Message, .. await new SystemdJournalReader(services.Host, "containerd.service").QuoteAsync(since, cancellationToken)];
+            return [e.Message, .. await new UnitJournal(services.Host, "containerd.service").QuoteAsync(since, cancellationToken)];
         }
     }
 }

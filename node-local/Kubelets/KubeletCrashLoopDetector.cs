@@ -5,7 +5,7 @@ using Cpctl.NodeLocal.Host;
 namespace Cpctl.NodeLocal.Kubelets;
 
 /// <summary>Detects a failing or crash-looping kubelet service while a command waits for the node.</summary>
-internal sealed class KubeletCrashLoopDetector(NodeCommandDependencies services)
+internal sealed class KubeletCrashLoopDetector(NodeServices services)
 {
     /// <summary>
     /// How many kubelet restarts count as normal. A healthy kubelet may exit once or twice, for example while containerd restarts.
@@ -36,7 +36,7 @@ internal sealed class KubeletCrashLoopDetector(NodeCommandDependencies services)
 
     private async Task<string?> ProblemOfUnitAsync(CancellationToken cancellationToken)
     {
-        string[] arguments = ["show", "--property=ActiveState,NRestarts", KubeletSystemdUnits.Kubelet];
+        string[] arguments = ["show", "--property=ActiveState,NRestarts", KubeletUnits.Kubelet];
         var lines = (await services.Host.OutputAsync("systemctl", arguments, cancellationToken))?.Split('\n') ?? [];
         if (!int.TryParse(Property("NRestarts"), CultureInfo.InvariantCulture, out var count))
             return null;
@@ -51,14 +51,14 @@ internal sealed class KubeletCrashLoopDetector(NodeCommandDependencies services)
             throw new CpctlException(
                 ExitCode.Failed,
                 "the kubelet exits again and again",
-                $"systemd restarted {KubeletSystemdUnits.Kubelet} {restarts} times",
+                $"systemd restarted {KubeletUnits.Kubelet} {restarts} times",
                 "Correct the problem that its journal shows (journalctl -u kubelet), then run the same command again. "
                     + "Only a new cluster or a restore on a new machine can begin again with another spec.kubelet, after `cpctl reset`."
             );
         }
 
         return restarts > ToleratedRestarts ? "the kubelet exits again and again"
-            : Property("ActiveState") is ("inactive" or "failed") and var state ? $"{KubeletSystemdUnits.Kubelet} is {state}"
+            : Property("ActiveState") is ("inactive" or "failed") and var state ? $"{KubeletUnits.Kubelet} is {state}"
             : null;
 
         string? Property(string name) => lines.FirstOrDefault(line => line.StartsWith($"{name}=", StringComparison.Ordinal))?.Split('=')[1];

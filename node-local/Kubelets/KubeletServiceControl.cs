@@ -16,8 +16,8 @@ public sealed partial class KubeletServiceControl(IHost host, NodePaths paths)
     /// </summary>
     private static readonly string[] Watches =
     [
-        KubeletSystemdUnits.RestartPath,
-        KubeletSystemdUnits.TrialPath,
+        KubeletUnits.RestartPath,
+        KubeletUnits.TrialPath,
         HostSystemdUnits.RequestPath,
         HostSystemdUnits.Shutdown,
         HostSystemdUnits.Repair,
@@ -42,9 +42,9 @@ public sealed partial class KubeletServiceControl(IHost host, NodePaths paths)
     /// <exception cref="CpctlException">A systemctl call failed.</exception>
     public async Task StopPackagedAsync(CancellationToken cancellationToken)
     {
-        if (!host.HasSystemd || !KubeletSystemdUnits.HasKubelet(paths))
+        if (!host.HasSystemd || !KubeletUnits.HasKubelet(paths))
             return;
-        await SystemctlAsync(["stop", KubeletSystemdUnits.Kubelet], cancellationToken);
+        await SystemctlAsync(["stop", KubeletUnits.Kubelet], cancellationToken);
         foreach (var checkpoint in Checkpoints.Select(name => Path.Combine(paths.KubeletDirectory, name)).Where(File.Exists))
             File.Delete(checkpoint);
     }
@@ -59,7 +59,7 @@ public sealed partial class KubeletServiceControl(IHost host, NodePaths paths)
             AtomicFile.Write(file, text, FileModes.Public);
 
         // `systemctl enable` also reloads the unit files, so no daemon-reload is needed.
-        await SystemctlAsync(["enable", .. Watches, KubeletSystemdUnits.Kubelet], cancellationToken);
+        await SystemctlAsync(["enable", .. Watches, KubeletUnits.Kubelet], cancellationToken);
 
         // Restart the kubelet unless it runs with cpctl's arguments; it may have started with its package's settings.
         if (!RunsAsWritten())
@@ -67,7 +67,7 @@ public sealed partial class KubeletServiceControl(IHost host, NodePaths paths)
             // Delete a restart request that the agent left behind before the node was reset; this restart fulfills it.
             if (File.Exists(paths.KubeletRestartFile))
                 File.Delete(paths.KubeletRestartFile);
-            await SystemctlAsync(["restart", KubeletSystemdUnits.Kubelet], cancellationToken);
+            await SystemctlAsync(["restart", KubeletUnits.Kubelet], cancellationToken);
         }
 
         await SystemctlAsync(["start", .. Watches], cancellationToken);
@@ -79,7 +79,7 @@ public sealed partial class KubeletServiceControl(IHost host, NodePaths paths)
     /// the next boot.
     /// </summary>
     /// <exception cref="CpctlException">A systemctl call failed.</exception>
-    public async Task RepairAsync(NodeFileRepairer repair, CancellationToken cancellationToken)
+    public async Task RepairAsync(FileRepair repair, CancellationToken cancellationToken)
     {
         var kubelet = RecordedProgram(paths) ?? Program;
         repair.Restore(paths.KubeletGuardFile, KubeletRollbackScript.Script(paths, paths.OnNode, kubelet), FileModes.Public);
@@ -92,8 +92,8 @@ public sealed partial class KubeletServiceControl(IHost host, NodePaths paths)
         if (restored.Count > 0)
             await SystemctlAsync(["daemon-reload"], cancellationToken);
 
-        string[] watches = [.. Watches.Where(watch => units.Exists(unit => unit.File == KubeletSystemdUnits.FileOf(paths, watch)))];
-        string[] disabled = [.. watches.Append(KubeletSystemdUnits.Kubelet).Where(unit => !IsEnabled(unit))];
+        string[] watches = [.. Watches.Where(watch => units.Exists(unit => unit.File == KubeletUnits.FileOf(paths, watch)))];
+        string[] disabled = [.. watches.Append(KubeletUnits.Kubelet).Where(unit => !IsEnabled(unit))];
         if (disabled.Length > 0)
             await SystemctlAsync(["enable", .. disabled], cancellationToken);
 
@@ -103,9 +103,9 @@ public sealed partial class KubeletServiceControl(IHost host, NodePaths paths)
             await SystemctlAsync(["start", "--no-block", .. stopped], cancellationToken);
 
         // Restart the kubelet if its drop-in or unit was missing, because it either did not start or started with its package's arguments.
-        var ownUnit = KubeletSystemdUnits.FileOf(paths, KubeletSystemdUnits.Kubelet);
+        var ownUnit = KubeletUnits.FileOf(paths, KubeletUnits.Kubelet);
         if ((restored.Contains(paths.KubeletDropInFile) || restored.Contains(ownUnit)) && Find() is null)
-            await SystemctlAsync(["restart", "--no-block", KubeletSystemdUnits.Kubelet], cancellationToken);
+            await SystemctlAsync(["restart", "--no-block", KubeletUnits.Kubelet], cancellationToken);
     }
 
     /// <summary>Stops the kubelet of a node that leaves its cluster, and keeps it from restarting.</summary>
@@ -127,27 +127,26 @@ public sealed partial class KubeletServiceControl(IHost host, NodePaths paths)
     public async Task RemoveUnitsAsync(bool stopsKubelet, CancellationToken cancellationToken)
     {
         // Disable only the units that exist, because systemctl fails for a missing one.
-        var ours = KubeletSystemdUnits.Present(paths);
-        var hasKubelet =
-            ours.Contains(KubeletSystemdUnits.FileOf(paths, KubeletSystemdUnits.Kubelet)) || KubeletSystemdUnits.HasKubelet(paths);
+        var ours = KubeletUnits.Present(paths);
+        var hasKubelet = ours.Contains(KubeletUnits.FileOf(paths, KubeletUnits.Kubelet)) || KubeletUnits.HasKubelet(paths);
         if (Present([.. Watches, HostSystemdUnits.Service]) is [_, ..] watches)
             await SystemctlAsync(["disable", "--now", .. watches], cancellationToken);
         if (stopsKubelet && hasKubelet)
         {
             // Stop cpctl's restart services before the kubelet: a restart that a path unit has already triggered would cancel the kubelet's
             // stop.
-            if (Present([KubeletSystemdUnits.RestartService, KubeletSystemdUnits.TrialService]) is [_, ..] restarts)
+            if (Present([KubeletUnits.RestartService, KubeletUnits.TrialService]) is [_, ..] restarts)
                 await SystemctlAsync(["stop", .. restarts], cancellationToken);
-            await SystemctlAsync(["disable", "--now", KubeletSystemdUnits.Kubelet], cancellationToken);
+            await SystemctlAsync(["disable", "--now", KubeletUnits.Kubelet], cancellationToken);
         }
 
         if (ours.Count == 0)
             return;
 
-        KubeletSystemdUnits.Remove(ours);
+        KubeletUnits.Remove(ours);
         await SystemctlAsync(["daemon-reload"], cancellationToken);
 
-        string[] Present(string[] units) => [.. units.Where(unit => ours.Contains(KubeletSystemdUnits.FileOf(paths, unit)))];
+        string[] Present(string[] units) => [.. units.Where(unit => ours.Contains(KubeletUnits.FileOf(paths, unit)))];
     }
 
     /// <summary>Finds the kubelet process that runs with cpctl's configuration; null if there is none.</summary>
@@ -162,18 +161,17 @@ public sealed partial class KubeletServiceControl(IHost host, NodePaths paths)
 
     /// <summary>The path of the installed kubelet: the one that its own unit starts, or else from $PATH.</summary>
     public string Program =>
-        SystemdServiceDefinition.TryRead(paths, KubeletSystemdUnits.Kubelet, host.HostName, withoutOwn: true)?.Command
-            is [['/', ..] program, ..]
+        SystemdService.TryRead(paths, KubeletUnits.Kubelet, host.HostName, withoutOwn: true)?.Command is [['/', ..] program, ..]
         && Path.GetFileName(program) == "kubelet"
         && File.Exists(paths.At(program))
             ? program
             : host.FindProgram("kubelet") ?? "/usr/bin/kubelet";
 
     private IReadOnlyList<(string File, string Text)> Units(string kubelet) =>
-        KubeletSystemdUnits.All(paths, kubelet, host.FindProgram("systemctl") ?? "/bin/systemctl");
+        KubeletUnits.All(paths, kubelet, host.FindProgram("systemctl") ?? "/bin/systemctl");
 
     private bool IsEnabled(string unit) =>
-        new FileInfo(KubeletSystemdUnits.FileOf(paths, $"multi-user.target.wants/{unit}")).LinkTarget is not null;
+        new FileInfo(KubeletUnits.FileOf(paths, $"multi-user.target.wants/{unit}")).LinkTarget is not null;
 
     /// <summary>
     /// Returns the kubelet's path as recorded in cpctl's systemd drop-in or rollback script; null if neither has it. Prefer it to

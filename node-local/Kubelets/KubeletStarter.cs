@@ -7,7 +7,7 @@ namespace Cpctl.NodeLocal.Kubelets;
 /// Starts the kubelet and waits until it runs a pod with cpctl's configuration. Finding its process is not enough: a crash-looping kubelet
 /// has one most of the time.
 /// </summary>
-public sealed class KubeletStarter(KubeletServiceControl kubelet, ICriClient cri, NodePaths paths, KubeletConditionWaiter wait)
+public sealed class KubeletStarter(KubeletServiceControl kubelet, ICri cri, NodePaths paths, KubeletConditionWaiter wait)
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
 

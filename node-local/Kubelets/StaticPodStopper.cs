@@ -6,7 +6,7 @@ namespace Cpctl.NodeLocal.Kubelets;
 /// <summary>
 /// Stops static pods whose manifests have been removed. It does not wait out their termination grace period, as they have no clients.
 /// </summary>
-public sealed class StaticPodStopper(ICriClient cri, string nodeName, Polling polling)
+public sealed class StaticPodStopper(ICri cri, string nodeName, Polling polling)
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(2);
 

@@ -63,7 +63,7 @@ public sealed class DockerConfigCredentials
     /// <returns>Null when there are none.</returns>
     public RegistryCredentials? For(string image)
     {
-        var repository = Normalised(ImageNameNormalizer.Repository(image));
+        var repository = Normalised(ImageName.Repository(image));
         return _entries
             .Where(entry => Fits(entry.Prefix, repository))
             .OrderByDescending(entry => entry.Prefix.Length)
@@ -75,7 +75,7 @@ public sealed class DockerConfigCredentials
     /// <returns>The helper's name without "docker-credential-", and the server address to ask it for; null if there is no helper.</returns>
     public (string Helper, string Server)? HelperFor(string image)
     {
-        var registry = Split(ImageNameNormalizer.Repository(image)).Host;
+        var registry = Split(ImageName.Repository(image)).Host;
         var own = (_file["credHelpers"] as JsonObject ?? []).FirstOrDefault(pair => Prefix(pair.Key) == Normalised(registry));
         return TextOf(own.Key is null ? _file["credsStore"] : own.Value) is { } helper
             ? (helper, Normalised(registry) == $"{DockerHub}/" ? "https://index.docker.io/v1/" : registry)

@@ -8,7 +8,7 @@ namespace Cpctl.NodeLocal.Registries;
 /// A file in the format of Docker's config.json. When it is absent or can't be read, images are pulled without credentials, as the kubelet
 /// does.
 /// </param>
-public sealed class ImagePuller(ICriClient cri, string credentials)
+public sealed class ImagePuller(ICri cri, string credentials)
 {
     /// <exception cref="ImagePullException">The registry does not serve the image, or the node can't store it.</exception>
     /// <exception cref="CriException">The runtime does not answer.</exception>
@@ -21,7 +21,7 @@ public sealed class ImagePuller(ICriClient cri, string credentials)
         }
         catch (CriException e) when (!e.IsUnreachable)
         {
-            var failure = ImagePullErrorFormatter.Of(e.Message, state);
+            var failure = PullFailure.Of(e.Message, state);
             if (!failure.IsRefusal || found is null || !await TryPublicAsync(image, cancellationToken))
                 throw new ImagePullException(failure, e);
         }

@@ -13,7 +13,7 @@ public sealed record ClusterOverview
 
     public required RolloutReport Rollout { get; init; }
 
-    public IReadOnlyList<OperationHistoryEntry> History { get; init; } = [];
+    public IReadOnlyList<HistoryEntry> History { get; init; } = [];
 
     public IReadOnlyList<RevisionView> Revisions { get; init; } = [];
 

@@ -109,25 +109,21 @@ internal sealed class ClusterWatch(IKubernetesClient api, TimeProvider time, Act
         var rollout = RolloutReportBuilder.Of(cluster, members, now);
         var secrets = _secrets?.List() ?? [];
         if (string.Join(' ', secrets.Select(secret => secret.Metadata.Uid)) is var versions && versions != _revisions.Versions)
-            _revisions = (versions, OverviewSectionBuilder.Revisions(secrets));
+            _revisions = (versions, OverviewSections.Revisions(secrets));
         return new ClusterOverview
         {
             Status = status,
             Rollout = silence is null ? rollout : rollout with { Phase = RolloutPhase.Stalled, Reason = silence },
             History = OperationHistory.Read(_history?.Get(WellKnownNames.SystemNamespace, OperationHistory.Name)) ?? [],
             Revisions = _revisions.Views,
-            Pools = OverviewSectionBuilder.Pools(
-                nodes,
-                _pools?.List() ?? [],
-                _kubeNodes is { } known ? name => known.Get(null, name) : null
-            ),
+            Pools = OverviewSections.Pools(nodes, _pools?.List() ?? [], _kubeNodes is { } known ? name => known.Get(null, name) : null),
             VirtualAddress = cluster.Spec.VirtualIP?.Address,
             QuotaBytes = cluster.Spec.Etcd.QuotaBackendBytes,
             DatabaseBytes = members
                 .Where(node => node.Status?.Etcd?.DbSize is not null)
                 .ToDictionary(node => node.Metadata.Name!, node => node.Status!.Etcd!.DbSize!.Value, StringComparer.Ordinal),
-            Certificates = OverviewSectionBuilder.Certificates(nodes),
-            Backups = OverviewSectionBuilder.Backups(cluster, _backups?.List() ?? []),
+            Certificates = OverviewSections.Certificates(nodes),
+            Backups = OverviewSections.Backups(cluster, _backups?.List() ?? []),
             Hidden = [.. _hidden, .. LegacyOperatorCheck.Manages(cluster) ? [OfLegacyOperator] : Array.Empty<string>()],
             AddressHolder = status.AddressHolder(),
         };
@@ -155,6 +151,6 @@ internal sealed class ClusterWatch(IKubernetesClient api, TimeProvider time, Act
         var age = _renewal.SeenAt is { } seen ? time.GetElapsedTime(seen) : (time.GetUtcNow() - at).Duration();
         return age < StatusHeartbeatPolicy.Limit
             ? null
-            : $"no operator has renewed the status since {ReadableTimeFormatter.Seconds(at)}: {OperatorDownStatusBuilder.Why(members)}";
+            : $"no operator has renewed the status since {ReadableTime.Seconds(at)}: {OperatorDownStatusBuilder.Why(members)}";
     }
 }

@@ -15,7 +15,7 @@ public static class BreakGlassKubeconfig
     /// <param name="server">An https:// URL.</param>
     /// <param name="life">The certificate's lifetime.</param>
     /// <exception cref="System.Security.Cryptography.CryptographicException">The CA has expired.</exception>
-    public static string Issue(ClusterKeySet signers, string user, string server, TimeSpan life, TimeProvider time)
+    public static string Issue(SignerSet signers, string user, string server, TimeSpan life, TimeProvider time)
     {
         var (certificate, key) = ShortLivedClientCert.Sign(
             signers.Cluster.Active,

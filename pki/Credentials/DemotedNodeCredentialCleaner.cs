@@ -9,16 +9,9 @@ public static class DemotedNodeCredentialCleaner
 {
     /// <summary>Issues this node's worker certificate into a staging folder, while the node still has the cluster CA's key.</summary>
     /// <param name="uid">The uid of the node's ControlPlaneNode, to which a worker's identity is bound.</param>
-    public static void Issue(
-        ClusterKeySet signers,
-        PkiSettings settings,
-        NodeIdentity worker,
-        string uid,
-        NodePaths staging,
-        TimeProvider time
-    )
+    public static void Issue(SignerSet signers, PkiSettings settings, NodeIdentity worker, string uid, NodePaths staging, TimeProvider time)
     {
-        var leaf = LeafCatalog.Agent(worker, staging) with { FurtherOrganization = NodeUidCertificateGroup.GroupOf(uid) };
+        var leaf = LeafCatalog.Agent(worker, staging) with { FurtherOrganization = NodeUidGroup.GroupOf(uid) };
         new LeafIssuer(signers, settings, time).EnsureAll([leaf], _ => true);
     }
 
@@ -53,6 +46,6 @@ public static class DemotedNodeCredentialCleaner
             FileShredder.Destroy(secret);
 
         new KeyPairFiles(paths.PkiDirectory, leaf.FileName).Write(staged.Chain, PrivateKey.FromPem(staged.Key));
-        NodeCredentialWriter.EnsureWorkerFiles(File.ReadAllText(trust), settings, worker, paths);
+        NodeCredentials.EnsureWorkerFiles(File.ReadAllText(trust), settings, worker, paths);
     }
 }

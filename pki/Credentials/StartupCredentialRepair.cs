@@ -10,7 +10,7 @@ namespace Cpctl.Pki.Credentials;
 /// Repairs the credentials that the kubelet and the agent need to start. It uses neither CA keys nor the API, because a worker has no CA
 /// keys and can't reach the API without these files.
 /// </summary>
-public sealed class StartupCredentialRepair(NodeIdentity node, NodePaths paths, NodeFileRepairer repair)
+public sealed class StartupCredentialRepair(NodeIdentity node, NodePaths paths, FileRepair repair)
 {
     /// <summary>
     /// Restores the CA bundle and the kubelet's and agent's certificates from their spare copies where needed, and regenerates the
@@ -40,7 +40,7 @@ public sealed class StartupCredentialRepair(NodeIdentity node, NodePaths paths, 
     private static string Trust(NodePaths paths) => Path.Combine(paths.PkiDirectory, "ca.crt");
 
     private static string? ReadTrust(NodePaths paths) =>
-        CaBundleParser.Fingerprints(File.ReadAllText(Trust(paths))) is [var first, ..] ? first : null;
+        AuthorityBundle.Fingerprints(File.ReadAllText(Trust(paths))) is [var first, ..] ? first : null;
 
     /// <summary>Reads a certificate and its key; null unless they belong together.</summary>
     private static StoredLeaf? ReadPair(KeyPairFiles files)

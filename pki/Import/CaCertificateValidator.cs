@@ -50,7 +50,7 @@ internal static class CaCertificateValidator
         foreach (var defect in CertificateDefectFinder.Of(certificate, place, now))
             yield return defect;
 
-        if (!CaBundleParser.IsAuthority(certificate))
+        if (!AuthorityBundle.IsAuthority(certificate))
             yield return $"{place}: not a CA: its basic constraints do not contain CA:TRUE";
 
         if (certificate.Extensions[NameConstraints] is not null)

@@ -11,7 +11,7 @@ internal static class CaChainValidator
     /// <param name="place">The file's name in messages.</param>
     internal static IEnumerable<string> Problems(X509Certificate2Collection certificates, string place)
     {
-        var root = certificates.ToList().FindIndex(CaBundleParser.IsSelfSigned);
+        var root = certificates.ToList().FindIndex(AuthorityBundle.IsSelfSigned);
         if (root >= 0 && root < certificates.Count - 1)
         {
             yield return $"{place}: {certificates[root].Subject} is self-signed but followed by {Names(certificates.Skip(root + 1))}: "

@@ -25,8 +25,7 @@ public static class EncryptionConfigReader
     {
         try
         {
-            return
-                YamlJsonConverter.Read(text) is JsonObject root && (string?)root["kind"] is "EncryptionConfiguration" or "EncryptionConfig"
+            return Yaml.Read(text) is JsonObject root && (string?)root["kind"] is "EncryptionConfiguration" or "EncryptionConfig"
                 ? Keys(file, root)
                 : new ImportedEncryptionKeys([], [$"{file}: it is not an EncryptionConfiguration"]);
         }

@@ -106,7 +106,7 @@ public sealed record ImportedClusterKeys(CaImportResult Authorities, ServiceAcco
     /// <summary>Builds cpctl's set of CAs and keys from the imported ones, with a new cluster id.</summary>
     /// <param name="read">The existing encryption keys. They are kept for decryption; a new key encrypts.</param>
     /// <param name="settings">The settings for the new encryption key.</param>
-    public ClusterKeySet ToSigners(IReadOnlyList<EncryptionKey> read, PkiSettings settings, TimeProvider time) =>
+    public SignerSet ToSigners(IReadOnlyList<EncryptionKey> read, PkiSettings settings, TimeProvider time) =>
         // The new key encrypts only Secrets. A restore decrypts other resources; the operator re-encrypts those that the spec lists.
         ToSigners(
             Guid.NewGuid(),
@@ -114,10 +114,10 @@ public sealed record ImportedClusterKeys(CaImportResult Authorities, ServiceAcco
         );
 
     /// <summary>Builds the cluster's CAs and keys from the import without generating any, so that all nodes get the same result.</summary>
-    public ClusterKeySet ToSigners(Guid clusterId, EncryptionKeys encryption)
+    public SignerSet ToSigners(Guid clusterId, EncryptionKeys encryption)
     {
         CaKeyRing Ring(CaKind kind) => new() { Active = Authorities.Authorities[kind] };
-        return new ClusterKeySet
+        return new SignerSet
         {
             ClusterId = clusterId,
             Cluster = Ring(CaKind.Cluster),

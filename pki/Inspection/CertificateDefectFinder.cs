@@ -26,10 +26,10 @@ internal static class CertificateDefectFinder
     {
         var (from, to) = CertificateRenewalPolicy.Validity(certificate);
         if (now >= to)
-            yield return $"{place}: expired at {ReadableTimeFormatter.Seconds(to)}";
+            yield return $"{place}: expired at {ReadableTime.Seconds(to)}";
 
         if (now < from)
-            yield return $"{place}: not valid before {ReadableTimeFormatter.Seconds(from)}";
+            yield return $"{place}: not valid before {ReadableTime.Seconds(from)}";
 
         foreach (var problem in GoX509CompatibilityChecker.Problems(certificate))
             yield return $"{place}: {problem}";
@@ -40,7 +40,7 @@ internal static class CertificateDefectFinder
 
         // Check the signature algorithm, except for a root CA: clients do not verify a root's self-signature.
         if (
-            !CaBundleParser.IsSelfSigned(certificate)
+            !AuthorityBundle.IsSelfSigned(certificate)
             && certificate.SignatureAlgorithm.FriendlyName is { } algorithm
             && (
                 algorithm.Contains("sha1", StringComparison.OrdinalIgnoreCase)
@@ -52,7 +52,7 @@ internal static class CertificateDefectFinder
         }
 
         if (
-            !CaBundleParser.IsAuthority(certificate)
+            !AuthorityBundle.IsAuthority(certificate)
             && LeafKeyUsageConverter.Of(certificate).HasFlag(LeafKeyUsage.Server)
             && SubjectAltNameNormalizer.Of(certificate).Count == 0
         )
@@ -61,7 +61,7 @@ internal static class CertificateDefectFinder
         }
 
         if (
-            CaBundleParser.IsAuthority(certificate)
+            AuthorityBundle.IsAuthority(certificate)
             && certificate.Extensions.OfType<X509KeyUsageExtension>().FirstOrDefault() is { } usage
             && !usage.KeyUsages.HasFlag(X509KeyUsageFlags.KeyCertSign)
         )

@@ -27,7 +27,7 @@ public sealed record InspectedCertificate
         {
             Place = place,
             Certificate = CertificateSummary.Of(certificate, renewBefore: null),
-            IsAuthority = CaBundleParser.IsAuthority(certificate),
+            IsAuthority = AuthorityBundle.IsAuthority(certificate),
             Key = CertificateDefectFinder.KeyText(certificate),
             Uses = LeafKeyUsageConverter.Of(certificate),
             HasItsKey = hasItsKey,

@@ -52,7 +52,7 @@ internal static class KeyPairInspector
     )
     {
         var (ownsKey, keyDefect) = Key(chain[0], keyPem, place);
-        var isBundle = chain.Count > 1 && chain.All(CaBundleParser.IsAuthority);
+        var isBundle = chain.Count > 1 && chain.All(AuthorityBundle.IsAuthority);
         InspectedCertificate[] found =
         [
             .. chain.Select(
@@ -107,10 +107,10 @@ internal static class KeyPairInspector
     {
         // Check the chain against the given CAs. One of them may be an intermediate in the middle of the chain.
         var last = chain[^1];
-        var given = authorities.Select(CaBundleParser.Fingerprint).ToHashSet(StringComparer.Ordinal);
+        var given = authorities.Select(AuthorityBundle.Fingerprint).ToHashSet(StringComparer.Ordinal);
         if (
             !authorities.Any(authority => CertificateDefectFinder.IsSignedBy(last, authority))
-            && !chain.Skip(1).Any(one => given.Contains(CaBundleParser.Fingerprint(one)))
+            && !chain.Skip(1).Any(one => given.Contains(AuthorityBundle.Fingerprint(one)))
         )
         {
             yield return $"{PlaceOf(place, chain.Count - 1, isBundle: false)}: not signed by any of the given CAs";

@@ -50,7 +50,7 @@ internal sealed class CertificateRequester(IKubernetesClient client, TimeProvide
                 }
 
                 lastAnswer = time.GetTimestamp();
-                if (CsrApproverAndSigner.Certificate(stored, "the cluster does not admit this node", Remedy) is { } chain)
+                if (CsrResponder.Certificate(stored, "the cluster does not admit this node", Remedy) is { } chain)
                     return chain;
             }
             catch (Exception e) when (IsPassing(e) && time.GetElapsedTime(lastAnswer) < Limit)

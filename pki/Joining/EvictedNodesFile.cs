@@ -5,7 +5,7 @@ using Cpctl.NodeLocal;
 namespace Cpctl.Pki.Joining;
 
 /// <summary>
-/// A control-plane node's on-disk copy of the list of nodes that were shut out as compromised (<see cref="EvictedNodeStore"/>).
+/// A control-plane node's on-disk copy of the list of nodes that were shut out as compromised (<see cref="EvictedNodes"/>).
 /// </summary>
 public sealed class EvictedNodesFile(NodePaths paths)
 {

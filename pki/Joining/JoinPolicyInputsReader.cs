@@ -21,7 +21,7 @@ internal sealed class JoinPolicyInputsReader(IKubernetesClient client, NodeAddre
     {
         var facts = new JoinPolicyInputs { Request = request, Now = time.GetUtcNow() };
         var (terms, _) = JoinRequestParser.Read(request.Spec.Request);
-        var name = terms?.Node ?? (KubeletCsrApprovalPolicy.NodeOf(request) is { } agent && NodeNameRules.IsDnsName(agent) ? agent : null);
+        var name = terms?.Node ?? (KubeletCsrApprovalPolicy.NodeOf(request) is { } agent && NodeName.IsDnsName(agent) ? agent : null);
         var own = await ReadAllAsync(ResourceTypes.ControlPlaneNodes, [name], cancellationToken);
 
         // Look up which nodes have the address. For a kubelet certificate request, use the address with which the worker joined.
@@ -34,7 +34,7 @@ internal sealed class JoinPolicyInputsReader(IKubernetesClient client, NodeAddre
             Addresses = Addresses(nodes, controlPlaneNodes),
             ApiServerNames = ApiServerNames(settings, controlPlaneNodes),
             Spec = spec,
-            Evicted = await new EvictedNodeStore(client).ListAsync(cancellationToken),
+            Evicted = await new EvictedNodes(client).ListAsync(cancellationToken),
             ControlPlaneNode = own.FirstOrDefault(),
         };
         return terms is null

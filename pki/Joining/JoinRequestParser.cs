@@ -28,7 +28,7 @@ internal static class JoinRequestParser
             return (null, $"the subject must be CN={AgentPrefix}<node>, O={LeafCatalog.AgentsGroup} or {LeafCatalog.WorkersGroup}");
 
         var node = content.CommonName[AgentPrefix.Length..];
-        if (!NodeNameRules.IsDnsName(node))
+        if (!NodeName.IsDnsName(node))
             return (null, "the node's name must be a DNS name: a-z, 0-9, dashes and dots, at most 63 characters");
 
         return content.DnsNames is [var name] && name == node && content.Addresses is [var address] && IsNodeAddress(address)

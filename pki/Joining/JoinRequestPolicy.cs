@@ -55,7 +55,7 @@ internal static class JoinRequestPolicy
         EvictedProblem(facts, terms)
         ?? (
             WorkerPromotionPolicy.Applies(facts.Request, terms) ? WorkerPromotionPolicy.Problem(facts, terms)
-            : KubeletCsrApprovalPolicy.NodeOf(facts.Request) == terms.Node ? WorkerIdentityValidator.Problem(facts, terms.Node)
+            : KubeletCsrApprovalPolicy.NodeOf(facts.Request) == terms.Node ? WorkerIdentityRule.Problem(facts, terms.Node)
             : null
         )
         ?? (TokenId(facts.Request) is null || facts.ControlPlaneNode is null ? null : NameProblem(facts, terms));
@@ -69,7 +69,7 @@ internal static class JoinRequestPolicy
     /// <summary>Whether the request is a retry by a worker that was already counted against its bootstrap token's node limit.</summary>
     internal static bool IsCounted(JoinPolicyInputs facts, ParsedJoinRequest terms) =>
         facts.Token?.Metadata.Annotations?.GetValueOrDefault(WellKnownNames.LastAdmittedAnnotation) == terms.NameAndKey
-        || (facts.ControlPlaneNode is { } node && WorkerIdentityValidator.JoinedKey(node) == terms.KeyFingerprint);
+        || (facts.ControlPlaneNode is { } node && WorkerIdentityRule.JoinedKey(node) == terms.KeyFingerprint);
 
     private static JoinDecision Renewal(JoinPolicyInputs facts, ParsedJoinRequest terms)
     {
@@ -78,7 +78,7 @@ internal static class JoinRequestPolicy
             terms.Role == NodeRole.Worker
             && spec.Username == $"cpctl:agent:{terms.Node}"
             && spec.Groups?.Contains(Leaves.LeafCatalog.WorkersGroup, StringComparer.Ordinal) == true
-            ? WorkerIdentityValidator.Problem(facts, terms.Node)
+            ? WorkerIdentityRule.Problem(facts, terms.Node)
                 ?? MovedProblem(facts, terms)
                 ?? AddressProblem(facts, terms.Node, terms.Ip, terms.Role)
                 ?? JoinDecision.Approve($"worker {terms.Node} renews its identity")
@@ -100,7 +100,7 @@ internal static class JoinRequestPolicy
     /// takes a new join token.
     /// </summary>
     private static JoinDecision? MovedProblem(JoinPolicyInputs facts, ParsedJoinRequest terms) =>
-        WorkerIdentityValidator.IsSameAddress(terms.Ip, facts.ControlPlaneNode!.Spec.Ip)
+        WorkerIdentityRule.IsSameAddress(terms.Ip, facts.ControlPlaneNode!.Spec.Ip)
             ? null
             : JoinDecision.Deny(
                 "AddressOfAnother",
@@ -133,7 +133,7 @@ internal static class JoinRequestPolicy
 
     private static JoinDecision? NameProblem(JoinPolicyInputs facts, ParsedJoinRequest terms)
     {
-        if (!NodeNameRules.IsValid(terms.Node))
+        if (!NodeName.IsValid(terms.Node))
             return JoinDecision.Deny("NameReserved", $"{terms.Node} is not a valid node name: many programs read it as an IPv4 address");
 
         string[] matches = [terms.Node, $"*.{terms.Node.Split('.', 2).ElementAtOrDefault(1)}"];
@@ -141,13 +141,8 @@ internal static class JoinRequestPolicy
             return JoinDecision.Deny("NameReserved", $"{terms.Node} is not a valid node name: the API server uses it");
 
         // Deny names under .svc: the kubelet's serving certificate contains the node's name, so the node could pose as a Service.
-        if (
-            HostNameValidator.IsWithin(terms.Node, "svc")
-            || HostNameValidator.IsWithin(terms.Node, $"svc.{facts.Spec?.Networking.DnsDomain}")
-        )
-        {
+        if (HostNames.IsWithin(terms.Node, "svc") || HostNames.IsWithin(terms.Node, $"svc.{facts.Spec?.Networking.DnsDomain}"))
             return JoinDecision.Deny("NameReserved", $"{terms.Node} is not a valid node name: Services have such names");
-        }
 
         if (facts.ControlPlaneNode is { Spec.Role: NodeRoles.ControlPlane })
         {
@@ -167,9 +162,7 @@ internal static class JoinRequestPolicy
         if (facts.ControlPlaneNode is { } worker)
         {
             // Admit only the machine that first joined under this name. An impostor would get the cluster's keys if the worker is promoted.
-            return
-                WorkerIdentityValidator.JoinedKey(worker) == terms.KeyFingerprint
-                || (isRetry && WorkerIdentityValidator.JoinedKey(worker) is null)
+            return WorkerIdentityRule.JoinedKey(worker) == terms.KeyFingerprint || (isRetry && WorkerIdentityRule.JoinedKey(worker) is null)
                 ? null
                 : JoinDecision.Deny(
                     "NameTaken",

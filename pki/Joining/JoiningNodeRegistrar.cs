@@ -53,7 +53,7 @@ internal sealed class JoiningNodeRegistrar(IKubernetesClient client, NodeAddress
     /// <returns>False if the cluster has no revision yet, or a rotation has replaced the CAs and keys in
     /// <paramref name="signers"/>.</returns>
     internal async Task<bool> PrepareControlPlaneAsync(
-        ClusterKeySet signers,
+        SignerSet signers,
         ParsedJoinRequest terms,
         Secret? token,
         CancellationToken cancellationToken
@@ -137,8 +137,7 @@ internal sealed class JoiningNodeRegistrar(IKubernetesClient client, NodeAddress
 
             // If the token admits a limited number of nodes, count this node now, before its certificate request is approved.
             { Count: not null }
-                when !JoinRequestPolicy.IsCounted(facts, terms)
-                    && !CsrApproverAndSigner.Has(facts.Request, CsrApproverAndSigner.Approved) => new()
+                when !JoinRequestPolicy.IsCounted(facts, terms) && !CsrResponder.Has(facts.Request, CsrResponder.Approved) => new()
             {
                 [WellKnownNames.AdmittedAnnotation] = (token.Admitted + 1).ToString(CultureInfo.InvariantCulture),
                 [WellKnownNames.LastAdmittedAnnotation] = terms.NameAndKey,
@@ -209,7 +208,7 @@ internal sealed class JoiningNodeRegistrar(IKubernetesClient client, NodeAddress
         if (await client.TryGetAsync(ResourceTypes.ControlPlaneNodes, ns: null, terms.Node, cancellationToken) is not { } stored)
             return null;
 
-        if (stored.Spec.Ip != terms.Ip || WorkerIdentityValidator.JoinedKey(stored) != terms.KeyFingerprint)
+        if (stored.Spec.Ip != terms.Ip || WorkerIdentityRule.JoinedKey(stored) != terms.KeyFingerprint)
         {
             var patch = new JsonObject
             {

@@ -18,7 +18,7 @@ internal static class KubeletCsrApprovalPolicy
     {
         var spec = facts.Request.Spec;
         var node = NodeOf(facts.Request) ?? "";
-        if (!NodeNameRules.IsDnsName(node) || spec.Groups?.Contains(LeafCatalog.WorkersGroup, StringComparer.Ordinal) != true)
+        if (!NodeName.IsDnsName(node) || spec.Groups?.Contains(LeafCatalog.WorkersGroup, StringComparer.Ordinal) != true)
             return Denied("NotEntitled", $"{spec.Username} is not the agent of a worker");
 
         var (content, problem) = CsrContent.Read(spec.Request);
@@ -41,7 +41,7 @@ internal static class KubeletCsrApprovalPolicy
 
     private static JoinDecision? Problem(JoinPolicyInputs facts, CsrContent content, LeafSpec leaf, string node)
     {
-        if (WorkerIdentityValidator.Problem(facts, node) is { } removed)
+        if (WorkerIdentityRule.Problem(facts, node) is { } removed)
             return removed;
 
         if (content.CommonName != leaf.CommonName || content.Organization != leaf.Organization)
@@ -68,7 +68,7 @@ internal static class KubeletCsrApprovalPolicy
             return JoinDecision.Deny("Malformed", "a serving certificate must contain exactly the node's name and one valid address");
         }
 
-        if (!WorkerIdentityValidator.IsSameAddress(address, facts.ControlPlaneNode!.Spec.Ip))
+        if (!WorkerIdentityRule.IsSameAddress(address, facts.ControlPlaneNode!.Spec.Ip))
         {
             return JoinDecision.Deny(
                 "AddressOfAnother",

@@ -21,13 +21,13 @@ public sealed partial class NodeIdentityController : KeyedController<ObjectKey>
     private static readonly TimeSpan Recheck = TimeSpan.FromSeconds(2);
 
     private readonly IKubernetesClient _client;
-    private readonly Func<ClusterKeySet> _signers;
+    private readonly Func<SignerSet> _signers;
     private readonly string _endpoint;
     private readonly Informer<CertificateSigningRequest> _requests;
     private readonly NodeAddressIndex _addresses;
     private readonly JoinPolicyInputsReader _facts;
     private readonly JoiningNodeRegistrar _admission;
-    private readonly CsrApproverAndSigner _answers;
+    private readonly CsrResponder _answers;
 
     /// <param name="client">A client with the operator's permissions.</param>
     /// <param name="signers">Reads the cluster's CAs and keys from this node's disk. Called each time, because they may be rotated.</param>
@@ -37,7 +37,7 @@ public sealed partial class NodeIdentityController : KeyedController<ObjectKey>
         IKubernetesClient client,
         Informer<ControlPlaneNode> nodes,
         Informer<KubeNode> kubeNodes,
-        Func<ClusterKeySet> signers,
+        Func<SignerSet> signers,
         string endpoint,
         TimeProvider time,
         ILogger logger
@@ -57,7 +57,7 @@ public sealed partial class NodeIdentityController : KeyedController<ObjectKey>
         _addresses = new NodeAddressIndex(client);
         _facts = new JoinPolicyInputsReader(client, _addresses, time);
         _admission = new JoiningNodeRegistrar(client, _addresses);
-        _answers = new CsrApproverAndSigner(client, time);
+        _answers = new CsrResponder(client, time);
         _requests.Subscribe(change => Enqueue(change.Object));
         nodes.Subscribe(_addresses.Follow);
         kubeNodes.Subscribe(_addresses.Follow);
@@ -115,14 +115,8 @@ public sealed partial class NodeIdentityController : KeyedController<ObjectKey>
     public override async Task<ReconcileResult> ReconcileAsync(ObjectKey name, CancellationToken cancellationToken)
     {
         var request = await _client.TryGetAsync(ResourceTypes.CertificateSigningRequests, ns: null, name.Name, cancellationToken);
-        if (
-            request is null
-            || CsrApproverAndSigner.Has(request, CsrApproverAndSigner.Denied)
-            || CsrApproverAndSigner.Has(request, CsrApproverAndSigner.Failed)
-        )
-        {
+        if (request is null || CsrResponder.Has(request, CsrResponder.Denied) || CsrResponder.Has(request, CsrResponder.Failed))
             return ReconcileResult.Done;
-        }
 
         if (request.Status?.Certificate is { Length: > 0 })
         {
@@ -166,7 +160,7 @@ public sealed partial class NodeIdentityController : KeyedController<ObjectKey>
     {
         // Parse the CSR even if a user or a previous operator has approved it, because part of the policy is rechecked before signing.
         var (terms, problem) = JoinRequestParser.Read(request.Spec.Request);
-        var isApproved = CsrApproverAndSigner.Has(request, CsrApproverAndSigner.Approved);
+        var isApproved = CsrResponder.Has(request, CsrResponder.Approved);
         var decision = !isApproved || terms is null ? JoinRequestPolicy.Decide(facts) : JoinRequestPolicy.ChangeSinceApproval(facts, terms);
         if (decision is { Approved: false } || terms is null)
             return await RefuseAsync(request, decision ?? JoinDecision.Deny("Malformed", problem), cancellationToken);
@@ -212,7 +206,7 @@ public sealed partial class NodeIdentityController : KeyedController<ObjectKey>
                 return ReconcileResult.After(TimeSpan.FromMilliseconds(100));
             }
 
-            leaf = leaf with { FurtherOrganization = NodeUidCertificateGroup.GroupOf(uid) };
+            leaf = leaf with { FurtherOrganization = NodeUidGroup.GroupOf(uid) };
         }
 
         return await SignAsync(request, leaf, terms.PublicKey, settings, cancellationToken);

@@ -24,7 +24,7 @@ public static class PinnedCaFetcher
     public static async Task<X509Certificate2> FetchAuthorityAsync(
         string host,
         int port,
-        CaPublicKeyPin pin,
+        AuthorityPin pin,
         TimeSpan timeout,
         CancellationToken cancellationToken
     )
@@ -48,7 +48,7 @@ public static class PinnedCaFetcher
         var presented = new X509Certificate2Collection();
         try
         {
-            await NetworkConnector.Current.ProbeAsync(
+            await Network.Current.ProbeAsync(
                 host,
                 port,
                 new SslClientAuthenticationOptions

@@ -10,10 +10,10 @@ namespace Cpctl.Pki.Joining;
 internal static class PinnedChainCheck
 {
     /// <param name="presented">The chain that the server presented, starting with its own certificate.</param>
-    internal static X509Certificate2 Verify(string host, int port, X509Certificate2Collection presented, CaPublicKeyPin pin)
+    internal static X509Certificate2 Verify(string host, int port, X509Certificate2Collection presented, AuthorityPin pin)
     {
         var authority = presented.FirstOrDefault(certificate =>
-            CaBundleParser.IsAuthority(certificate) && CaPublicKeyPin.Of(certificate) == pin
+            AuthorityBundle.IsAuthority(certificate) && AuthorityPin.Of(certificate) == pin
         );
         if (authority is null)
             throw PinMismatch(host, port, presented, pin);
@@ -42,11 +42,11 @@ internal static class PinnedChainCheck
         return authority;
     }
 
-    private static CpctlException PinMismatch(string host, int port, X509Certificate2Collection presented, CaPublicKeyPin pin)
+    private static CpctlException PinMismatch(string host, int port, X509Certificate2Collection presented, AuthorityPin pin)
     {
         var found = presented
-            .Where(CaBundleParser.IsAuthority)
-            .Select(certificate => CaPublicKeyPin.Of(certificate).Value)
+            .Where(AuthorityBundle.IsAuthority)
+            .Select(certificate => AuthorityPin.Of(certificate).Value)
             .Distinct(StringComparer.Ordinal)
             .ToList();
         return Refused(

@@ -29,7 +29,7 @@ internal sealed record SignersSecretSignature
 
     /// <param name="signers">The CAs and keys that the encrypted copies contain.</param>
     /// <param name="boxes">Every node's encrypted copy.</param>
-    internal static SignersSecretSignature Sign(ClusterKeySet signers, IReadOnlyDictionary<string, byte[]> boxes)
+    internal static SignersSecretSignature Sign(SignerSet signers, IReadOnlyDictionary<string, byte[]> boxes)
     {
         var hashes = boxes.ToDictionary(box => box.Key, box => Hash(box.Value), StringComparer.Ordinal);
         var content = Content(signers.ClusterId, signers.Generation, hashes);

@@ -29,7 +29,7 @@ public sealed class SignersSecretStore(IKubernetesClient client)
     /// </summary>
     /// <returns>False, with nothing written, when the Secret has another generation of the keys; the caller must reload them.</returns>
     /// <exception cref="CpctlException">Exit code 3: the Secret was written by someone without the cluster's CA key.</exception>
-    public async Task<bool> PutAsync(ClusterKeySet signers, string node, SealingPublicKey recipient, CancellationToken cancellationToken)
+    public async Task<bool> PutAsync(SignerSet signers, string node, SealingPublicKey recipient, CancellationToken cancellationToken)
     {
         var box = SealedBox.Seal(signers.ToJson(), recipient, signers.ClusterId, node);
         if (await client.TryCreateAsync(ResourceTypes.Secrets, First(signers, node, box), cancellationToken))
@@ -52,8 +52,8 @@ public sealed class SignersSecretStore(IKubernetesClient client)
     /// <exception cref="InvalidOperationException">A node's entry lacks the public key to which it is encrypted.</exception>
     internal async Task<bool> ReplaceAsync(
         Secret read,
-        ClusterKeySet own,
-        ClusterKeySet next,
+        SignerSet own,
+        SignerSet next,
         IReadOnlyCollection<EvictedNode> evicted,
         CancellationToken cancellationToken
     )
@@ -74,8 +74,8 @@ public sealed class SignersSecretStore(IKubernetesClient client)
     /// <param name="own">The CAs and keys on this node's disk, which must equal those in the Secret.</param>
     internal Task<bool> SignAsync(
         Secret read,
-        SignersSecretVerifyResult.UnsignedSecret unsigned,
-        ClusterKeySet own,
+        SignersSecretCheck.UnsignedSecret unsigned,
+        SignerSet own,
         CancellationToken cancellationToken
     ) => TryPatchAsync(read, unsigned.Boxes, own, cancellationToken);
 
@@ -96,10 +96,10 @@ public sealed class SignersSecretStore(IKubernetesClient client)
 
     /// <summary>
     /// Decrypts this node's copy of the cluster's CAs and keys; null when it has none yet. Does not verify who wrote the Secret;
-    /// <see cref="TryOpenAsync(string, SealingKey, ClusterKeySet, CancellationToken)"/> does.
+    /// <see cref="TryOpenAsync(string, SealingKey, SignerSet, CancellationToken)"/> does.
     /// </summary>
     /// <exception cref="CryptographicException">The node's copy is encrypted to another key, or was altered.</exception>
-    public async Task<ClusterKeySet?> TryOpenAsync(string node, SealingKey key, CancellationToken cancellationToken) =>
+    public async Task<SignerSet?> TryOpenAsync(string node, SealingKey key, CancellationToken cancellationToken) =>
         await GetAsync(cancellationToken) is { } secret ? Open(secret, node, key) : null;
 
     /// <summary>
@@ -110,17 +110,17 @@ public sealed class SignersSecretStore(IKubernetesClient client)
     /// <exception cref="CryptographicException">
     /// The node's copy is encrypted to another key, was altered, or was written by someone without the cluster's CA key.
     /// </exception>
-    public async Task<ClusterKeySet?> TryOpenAsync(string node, SealingKey key, ClusterKeySet own, CancellationToken cancellationToken) =>
+    public async Task<SignerSet?> TryOpenAsync(string node, SealingKey key, SignerSet own, CancellationToken cancellationToken) =>
         await GetAsync(cancellationToken) is { } secret ? Open(secret, node, key, own) : null;
 
-    /// <inheritdoc cref="TryOpenAsync(string, SealingKey, ClusterKeySet, CancellationToken)"/>
-    internal static ClusterKeySet? Open(Secret secret, string node, SealingKey key, ClusterKeySet own) =>
-        SignersSecretVerifyResult.Of(secret, own) switch
+    /// <inheritdoc cref="TryOpenAsync(string, SealingKey, SignerSet, CancellationToken)"/>
+    internal static SignerSet? Open(Secret secret, string node, SealingKey key, SignerSet own) =>
+        SignersSecretCheck.Of(secret, own) switch
         {
-            SignersSecretVerifyResult.VerifiedSecret { Boxes: var boxes } when boxes.ContainsKey(node) => Open(secret, node, key)
+            SignersSecretCheck.VerifiedSecret { Boxes: var boxes } when boxes.ContainsKey(node) => Open(secret, node, key)
                 ?.AsAuthenticated(),
-            SignersSecretVerifyResult.UnsignedSecret => Open(secret, node, key),
-            SignersSecretVerifyResult.UntrustedSecret foreign => throw new CryptographicException(
+            SignersSecretCheck.UnsignedSecret => Open(secret, node, key),
+            SignersSecretCheck.UntrustedSecret foreign => throw new CryptographicException(
                 $"Secret {WellKnownNames.SystemNamespace}/{WellKnownNames.SignersSecret} was not written by an operator: {foreign.Why}"
             ),
             _ => null,
@@ -131,12 +131,7 @@ public sealed class SignersSecretStore(IKubernetesClient client)
     /// </summary>
     /// <returns>Null when the Secret has no copy for the node, or is not signed yet.</returns>
     /// <exception cref="CryptographicException">The copy is encrypted to another key, altered, or signed by another CA.</exception>
-    public async Task<ClusterKeySet?> TryOpenAsync(
-        string node,
-        SealingKey key,
-        X509Certificate2 pinned,
-        CancellationToken cancellationToken
-    )
+    public async Task<SignerSet?> TryOpenAsync(string node, SealingKey key, X509Certificate2 pinned, CancellationToken cancellationToken)
     {
         if (
             await GetAsync(cancellationToken) is not { } secret
@@ -154,9 +149,9 @@ public sealed class SignersSecretStore(IKubernetesClient client)
     }
 
     /// <exception cref="CryptographicException">The node's copy is encrypted to another key, or was altered.</exception>
-    internal static ClusterKeySet? Open(Secret secret, string node, SealingKey key) =>
+    internal static SignerSet? Open(Secret secret, string node, SealingKey key) =>
         secret.Data?.GetValueOrDefault(node) is { } box && ClusterIdOf(secret) is { } clusterId
-            ? ClusterKeySet.FromJson(SealedBox.Open(box, key, clusterId, node))
+            ? SignerSet.FromJson(SealedBox.Open(box, key, clusterId, node))
             : null;
 
     /// <summary>Fingerprint of the key to which a node's entry in the signers Secret is encrypted; null when it has no entry.</summary>
@@ -171,12 +166,12 @@ public sealed class SignersSecretStore(IKubernetesClient client)
     /// <param name="own">
     /// This node's CAs and keys, or null. They are used to sign the Secret anew, so that the removed copy cannot be put back.
     /// </param>
-    public async Task RemoveAsync(string node, ClusterKeySet? own, CancellationToken cancellationToken)
+    public async Task RemoveAsync(string node, SignerSet? own, CancellationToken cancellationToken)
     {
         var isGone = await RetryPipeline.SignersChange.RunAsync(
             token => TryRemoveAsync(node, own, token),
             _ => false,
-            NetworkConnector.Current.Time,
+            Network.Current.Time,
             cancellationToken,
             isFailure: removed => !removed
         );
@@ -191,7 +186,7 @@ public sealed class SignersSecretStore(IKubernetesClient client)
     }
 
     /// <returns>False on a write conflict.</returns>
-    private async Task<bool> TryRemoveAsync(string node, ClusterKeySet? own, CancellationToken cancellationToken)
+    private async Task<bool> TryRemoveAsync(string node, SignerSet? own, CancellationToken cancellationToken)
     {
         if (await GetAsync(cancellationToken) is not { Data: { } data } secret || !data.ContainsKey(node))
             return true;
@@ -200,7 +195,7 @@ public sealed class SignersSecretStore(IKubernetesClient client)
         if (
             own is null
             || GenerationOf(secret) != own.Generation
-            || SignersSecretVerifyResult.Of(secret, own) is not SignersSecretVerifyResult.VerifiedSecret genuine
+            || SignersSecretCheck.Of(secret, own) is not SignersSecretCheck.VerifiedSecret genuine
         )
         {
             var patch = new JsonObject { ["data"] = new JsonObject { [node] = null } };
@@ -244,12 +239,12 @@ public sealed class SignersSecretStore(IKubernetesClient client)
     /// Returns each node's encrypted copy of the cluster's CAs and keys from the Secret, omitting copies that fail signature verification.
     /// </summary>
     /// <exception cref="CpctlException">Exit code 3: the Secret was not written by a cpctl operator.</exception>
-    internal static IReadOnlyDictionary<string, byte[]> VerifiedBoxes(Secret secret, ClusterKeySet own) =>
-        SignersSecretVerifyResult.Of(secret, own) switch
+    internal static IReadOnlyDictionary<string, byte[]> VerifiedBoxes(Secret secret, SignerSet own) =>
+        SignersSecretCheck.Of(secret, own) switch
         {
-            SignersSecretVerifyResult.VerifiedSecret genuine => genuine.Boxes,
-            SignersSecretVerifyResult.UnsignedSecret unsigned => unsigned.Boxes,
-            SignersSecretVerifyResult.UntrustedSecret foreign => throw Foreign(foreign.Why),
+            SignersSecretCheck.VerifiedSecret genuine => genuine.Boxes,
+            SignersSecretCheck.UnsignedSecret unsigned => unsigned.Boxes,
+            SignersSecretCheck.UntrustedSecret foreign => throw Foreign(foreign.Why),
             _ => throw new InvalidOperationException("unknown verdict"),
         };
 
@@ -262,7 +257,7 @@ public sealed class SignersSecretStore(IKubernetesClient client)
                 + "Then delete the Secret: each operator seals the signers to its own node again."
         );
 
-    private static Secret First(ClusterKeySet signers, string node, byte[] box)
+    private static Secret First(SignerSet signers, string node, byte[] box)
     {
         var boxes = new Dictionary<string, byte[]>(StringComparer.Ordinal) { [node] = box };
         return new Secret
@@ -291,7 +286,7 @@ public sealed class SignersSecretStore(IKubernetesClient client)
     private async Task<bool> TryPatchAsync(
         Secret read,
         IReadOnlyDictionary<string, byte[]> boxes,
-        ClusterKeySet signers,
+        SignerSet signers,
         CancellationToken cancellationToken
     )
     {

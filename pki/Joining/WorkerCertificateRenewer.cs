@@ -81,6 +81,6 @@ public sealed class WorkerCertificateRenewer(IKubernetesClient client, NodePaths
 
     private static string? Signer(X509Certificate2 leaf, X509Certificate2Collection authorities) =>
         authorities.FirstOrDefault(authority => LeafInspector.IsSignedBy(leaf, authority)) is { } signer
-            ? CaBundleParser.Fingerprint(signer)
+            ? AuthorityBundle.Fingerprint(signer)
             : null;
 }

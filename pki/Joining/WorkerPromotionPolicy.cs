@@ -19,14 +19,14 @@ internal static class WorkerPromotionPolicy
         if (facts.ControlPlaneNode is not { Spec: { DesiredRole: NodeRoles.ControlPlane, Leave: not true } } node)
             return JoinDecision.Deny("NotEntitled", $"no administrator has promoted {terms.Node}");
 
-        if (!WorkerIdentityValidator.IsSameAddress(terms.Ip, node.Spec.Ip))
+        if (!WorkerIdentityRule.IsSameAddress(terms.Ip, node.Spec.Ip))
             return JoinDecision.Deny("AddressOfAnother", $"{terms.Node} was admitted with address {node.Spec.Ip}, not {terms.Ip}");
 
         if (node.Spec.Role == NodeRoles.Worker)
-            return WorkerIdentityValidator.Problem(facts, terms.Node);
+            return WorkerIdentityRule.Problem(facts, terms.Node);
 
         // Allow a retry with the same key, because the node may have missed the response. Any other key belongs to another machine.
-        return WorkerIdentityValidator.JoinedKey(node) == terms.KeyFingerprint
+        return WorkerIdentityRule.JoinedKey(node) == terms.KeyFingerprint
             ? null
             : JoinDecision.Deny("NameTaken", $"{terms.Node} was promoted with another key");
     }

@@ -39,7 +39,7 @@ public sealed class CertificateRenewalRequester(IKubernetesClient api, TimeProvi
             return;
         }
 
-        var id = CompactTimeFormatter.Milliseconds(time.GetUtcNow());
+        var id = CompactTime.Milliseconds(time.GetUtcNow());
         foreach (var (target, _) in selected)
             await RequestAsync(target, id, name, cancellationToken);
         foreach (var (target, _) in selected)
@@ -73,14 +73,14 @@ public sealed class CertificateRenewalRequester(IKubernetesClient api, TimeProvi
                 return seen?.Status?.RenewedCertificates == id
                     ? null
                     : $"the agent of {node} last reported at "
-                        + $"{(seen?.Status?.LastHeartbeat is { } last ? ReadableTimeFormatter.TimeOfDay(last) : "no time")}";
+                        + $"{(seen?.Status?.LastHeartbeat is { } last ? ReadableTime.TimeOfDay(last) : "no time")}";
             },
             "The agent renews them as soon as it can; check with `cpctl certs list`.",
             cancellationToken
         );
         foreach (var certificate in CertificateRenewalSelector.Renewed(seen!, name))
-            await SayAsync($"{node} {certificate.Name} is valid to {ReadableTimeFormatter.Seconds(certificate.NotAfter)}");
+            await SayAsync($"{node} {certificate.Name} is valid to {ReadableTime.Seconds(certificate.NotAfter)}");
     }
 
-    private Task SayAsync(EscapedTerminalLine text) => output.WriteLineAsync(text.ToString());
+    private Task SayAsync(TerminalLine text) => output.WriteLineAsync(text.ToString());
 }

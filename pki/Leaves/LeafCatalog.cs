@@ -66,7 +66,7 @@ public static class LeafCatalog
             node.Name,
             .. node.Addresses.Split(','),
             EndpointCertificateNames.Host(settings.Endpoint),
-            .. SubnetListParser.Of(settings.ServiceSubnet).Select(EndpointCertificateNames.FirstAddress),
+            .. Subnets.Of(settings.ServiceSubnet).Select(EndpointCertificateNames.FirstAddress),
             "kubernetes",
             "kubernetes.default",
             "kubernetes.default.svc",

@@ -72,9 +72,7 @@ internal static class LeafInspector
             !leaf
                 .SubjectName.RawData.AsSpan()
                 .SequenceEqual(
-                    DistinguishedName
-                        .Of(spec.CommonName, spec.Organization, spec.MayCarryUid ? NodeUidCertificateGroup.GroupIn(leaf) : null)
-                        .RawData
+                    DistinguishedName.Of(spec.CommonName, spec.Organization, spec.MayCarryUid ? NodeUidGroup.GroupIn(leaf) : null).RawData
                 )
         )
         {
@@ -93,8 +91,8 @@ internal static class LeafInspector
         var complete = chain
             .Skip(1)
             .Take(followers.Count)
-            .Select(CaBundleParser.Fingerprint)
-            .SequenceEqual(followers.Select(CaBundleParser.Fingerprint), StringComparer.Ordinal);
+            .Select(AuthorityBundle.Fingerprint)
+            .SequenceEqual(followers.Select(AuthorityBundle.Fingerprint), StringComparer.Ordinal);
         return complete ? LeafDefect.None : LeafDefect.IncompleteChain;
     }
 

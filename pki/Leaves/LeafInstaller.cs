@@ -12,7 +12,7 @@ internal static class LeafInstaller
     /// The CA's own issuers are not known here.
     /// </summary>
     internal static IReadOnlyList<X509Certificate2> Followers(X509Certificate2 authority) =>
-        CaBundleParser.IsSelfSigned(authority) ? [] : [authority];
+        AuthorityBundle.IsSelfSigned(authority) ? [] : [authority];
 
     /// <param name="chain">PEM, the leaf first.</param>
     /// <exception cref="CryptographicException">The leaf is not for this key.</exception>
@@ -26,7 +26,7 @@ internal static class LeafInstaller
         var store = new KeyPairFiles(spec.Directory!, spec.FileName);
 
         // Omit root CAs from the certificate file: a client must not take its trust anchor from the chain that a peer presents.
-        var shown = certificates.Where((certificate, index) => index == 0 || !CaBundleParser.IsSelfSigned(certificate));
+        var shown = certificates.Where((certificate, index) => index == 0 || !AuthorityBundle.IsSelfSigned(certificate));
         store.Write(string.Concat(shown.Select(certificate => certificate.ExportCertificatePem() + "\n")), key);
         PendingCsrKeyFile.Remove(spec);
         return new LeafCheckResult(spec.Name, store.Path, found, CertificateSummary.Of(certificates[0], renewBefore));

@@ -3,7 +3,7 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Leaves;
 
 /// <summary>Issues the leaf certificates that are missing, wrong or due for renewal. Safe to repeat at any time.</summary>
-internal sealed class LeafIssuer(ClusterKeySet signers, PkiSettings settings, TimeProvider time)
+internal sealed class LeafIssuer(SignerSet signers, PkiSettings settings, TimeProvider time)
 {
     /// <summary>Checks every leaf certificate against its spec, and reissues those that need it.</summary>
     /// <param name="leaves">The expected leaves.</param>

@@ -16,7 +16,7 @@ public static class ShortLivedAdminCredentials
     /// <exception cref="CryptographicException">The CA has expired.</exception>
     public static ClusterConnectionConfig Of(
         ClusterConnectionConfig access,
-        ClusterKeySet signers,
+        SignerSet signers,
         string user,
         TimeSpan life,
         TimeProvider time

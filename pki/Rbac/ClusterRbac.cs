@@ -33,8 +33,7 @@ public static class ClusterRbac
 
     private static Assembly Assembly => typeof(ClusterRbac).Assembly;
 
-    private static IReadOnlyList<JsonObject> Parse(string yaml) =>
-        [.. YamlJsonConverter.ReadAll(yaml).Select(document => document.AsObject())];
+    private static IReadOnlyList<JsonObject> Parse(string yaml) => [.. Yaml.ReadAll(yaml).Select(document => document.AsObject())];
 
     private static string Text(string name)
     {

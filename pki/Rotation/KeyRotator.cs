@@ -8,7 +8,7 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Pki.Rotation;
 
 /// <summary>Advances a key rotation when every node is ready: publishes the CAs and keys of the next step and reports that step.</summary>
-/// <param name="allHooks">The extra hooks that some keys need, by <see cref="RotationTargetNames"/>.</param>
+/// <param name="allHooks">The extra hooks that some keys need, by <see cref="RotationName"/>.</param>
 internal sealed partial class KeyRotator(
     IReadOnlyDictionary<string, IRotationHooks> allHooks,
     RotationObserver observer,
@@ -30,7 +30,7 @@ internal sealed partial class KeyRotator(
     internal async Task<ReconcileResult> ContinueAsync(
         ControlPlane controlPlane,
         KeyRotationStatus rotation,
-        ClusterKeySet signers,
+        SignerSet signers,
         Secret secret,
         CancellationToken cancellationToken
     )
@@ -42,7 +42,7 @@ internal sealed partial class KeyRotator(
         var context = new RotationContext(controlPlane, rotation, signers, rotated.Of(signers));
         var hooks = allHooks.GetValueOrDefault(rotated.Name) ?? new NoOpRotationHooks();
         var nodes = await observer.NodesAsync(context, rotated, hooks, secret, cancellationToken);
-        IReadOnlyCollection<RemainingRetiredKeyUsage> remaining = [];
+        IReadOnlyCollection<RetiredKeyUse> remaining = [];
         if (RotationPlanner.HaveAllMoved(context.KeyRing, nodes))
         {
             context = context with { Rotation = rotation with { MovedAt = rotation.MovedAt ?? time.GetUtcNow() } };
@@ -61,7 +61,7 @@ internal sealed partial class KeyRotator(
         {
             if (next is RotationStep.NoRotationInProgress)
                 return ReconcileResult.After(PollInterval);
-            next = new RotationStep.WaitForRotationProgress(unready);
+            next = new RotationStep.Wait(unready);
         }
 
         var (moved, problem) = await nextSigners.DecideAsync(next, context, rotated, cancellationToken);
@@ -92,13 +92,7 @@ internal sealed partial class KeyRotator(
         if (step == RotationStepNames.Complete)
             await hooks.FinishAsync(context, cancellationToken);
 
-        await report.WriteAsync(
-            context,
-            rotated,
-            step,
-            waiting ?? (next as RotationStep.WaitForRotationProgress)?.Reason,
-            cancellationToken
-        );
+        await report.WriteAsync(context, rotated, step, waiting ?? (next as RotationStep.Wait)?.Reason, cancellationToken);
         if (next is RotationStep.RewriteDataWithActiveKey)
         {
             await hooks.ReplaceAsync(
@@ -119,8 +113,8 @@ internal sealed partial class KeyRotator(
     /// Returns the delay before the rotation's next reconcile. It is longer while the rotation waits for uses of the old key, such as
     /// tokens, to expire, which may take days.
     /// </summary>
-    private TimeSpan RequeueDelay(RotationStep next, IReadOnlyCollection<RemainingRetiredKeyUsage> remaining) =>
-        next is RotationStep.WaitForRotationProgress
+    private TimeSpan RequeueDelay(RotationStep next, IReadOnlyCollection<RetiredKeyUse> remaining) =>
+        next is RotationStep.Wait
         && remaining.Min(use => use.Until) is { } until
         && until - time.GetUtcNow() is var left
         && left > PollInterval

@@ -10,7 +10,7 @@ public static class KeysStatusBuilder
     /// <param name="signers">The cluster's CAs and keys, from their Secret or from this node's disk.</param>
     /// <param name="names">The names of the keys to describe.</param>
     /// <exception cref="ArgumentOutOfRangeException">A name is not that of a rotatable CA or key.</exception>
-    public static ClusterKeysStatus Describe(ClusterKeySet signers, IEnumerable<string> names) =>
+    public static ClusterKeysStatus Describe(SignerSet signers, IEnumerable<string> names) =>
         new()
         {
             Generation = signers.Generation,
@@ -18,7 +18,7 @@ public static class KeysStatusBuilder
             KmsEndpoints = signers.Encryption.KmsEndpoints is { Count: > 0 } endpoints ? endpoints : null,
         };
 
-    private static KeyRingStatus Describe(ClusterKeySet signers, string name)
+    private static KeyRingStatus Describe(SignerSet signers, string name)
     {
         var rotated = RotationStrategies.Find(name)
             ?? throw new ArgumentOutOfRangeException(nameof(name), name, "nothing of that name is rotated");

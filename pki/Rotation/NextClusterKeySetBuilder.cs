@@ -26,7 +26,7 @@ internal sealed class NextClusterKeySetBuilder(
         KmsReadiness.Objection(next, context, () => Settings(context), nodes.List());
 
     /// <returns>The CAs and keys after the step (null if unchanged), or the reason why the user-supplied CA cannot be used.</returns>
-    public async Task<(ClusterKeySet? Moved, string? Problem)> DecideAsync(
+    public async Task<(SignerSet? Moved, string? Problem)> DecideAsync(
         RotationStep next,
         RotationContext context,
         KeyRotationStrategy rotated,
@@ -45,7 +45,7 @@ internal sealed class NextClusterKeySetBuilder(
     public Task ForgetProvidedAsync(RotationContext context, CancellationToken cancellationToken) =>
         ProvidedFor(context) is null ? Task.CompletedTask : _provided.RemoveAsync(cancellationToken);
 
-    private ClusterKeySet? After(RotationStep next, RotationContext context, KeyRotationStrategy rotated)
+    private SignerSet? After(RotationStep next, RotationContext context, KeyRotationStrategy rotated)
     {
         var isRunning = NextRotationSelector.Running(context.ControlPlane) is not null;
         return next switch
@@ -94,7 +94,7 @@ internal sealed class NextClusterKeySetBuilder(
     /// Returns the cluster's keys with the user-supplied CA added as the next CA, or the reason why that CA is unusable. The CA is
     /// validated again, because the CLI could not see all of the cluster's CAs and time may have passed.
     /// </summary>
-    private async Task<(ClusterKeySet? Moved, string? Problem)> WithProvidedAsync(
+    private async Task<(SignerSet? Moved, string? Problem)> WithProvidedAsync(
         RotationContext context,
         CaRotationStrategy rotated,
         RotationRequest request,

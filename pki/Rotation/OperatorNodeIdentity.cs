@@ -8,4 +8,4 @@ namespace Cpctl.Pki.Rotation;
 /// <param name="Key">Loads the private key that decrypts that copy.</param>
 /// <param name="Signers">Loads the CAs and keys from the node's disk, against which the published Secret is verified.</param>
 /// <param name="Endpoint">The cluster's endpoint when the spec names none.</param>
-public sealed record OperatorNodeIdentity(string Name, Func<SealingKey> Key, Func<ClusterKeySet> Signers, string Endpoint);
+public sealed record OperatorNodeIdentity(string Name, Func<SealingKey> Key, Func<SignerSet> Signers, string Endpoint);

@@ -25,7 +25,7 @@ internal sealed partial class OperatorSignersSecret(
 )
 {
     private readonly SignersSecretStore _sealed = new(client);
-    private readonly EvictedNodeStore _evicted = new(client);
+    private readonly EvictedNodes _evicted = new(client);
     private bool _isJudged;
 
     /// <summary>
@@ -39,7 +39,7 @@ internal sealed partial class OperatorSignersSecret(
 
         var own = node.Signers();
         var secret = await _sealed.GetAsync(cancellationToken);
-        if (secret is not null && SignersSecretVerifyResult.Of(secret, own) is SignersSecretVerifyResult.UnsignedSecret unsigned)
+        if (secret is not null && SignersSecretCheck.Of(secret, own) is SignersSecretCheck.UnsignedSecret unsigned)
         {
             using var opened = node.Key();
             _isJudged =
@@ -69,7 +69,7 @@ internal sealed partial class OperatorSignersSecret(
     /// <summary>Publishes the updated CAs and keys of the cluster to every control-plane node that was not evicted.</summary>
     /// <returns>False when the Secret has changed since it was read.</returns>
     /// <exception cref="InvalidOperationException">A node has no copy in the Secret, so it could never get the updated keys.</exception>
-    internal async Task<bool> ReplaceAsync(Secret secret, ClusterKeySet signers, ClusterKeySet next, CancellationToken cancellationToken)
+    internal async Task<bool> ReplaceAsync(Secret secret, SignerSet signers, SignerSet next, CancellationToken cancellationToken)
     {
         var boxes = SignersSecretStore.VerifiedBoxes(secret, signers);
         var without = nodes
@@ -90,7 +90,7 @@ internal sealed partial class OperatorSignersSecret(
     /// Decrypts the cluster's CAs and keys from the signers Secret. Records an Event and returns null when they fail verification against
     /// those on this node's disk.
     /// </summary>
-    internal async Task<ClusterKeySet?> OpenAsync(Secret secret, ControlPlane controlPlane, CancellationToken cancellationToken)
+    internal async Task<SignerSet?> OpenAsync(Secret secret, ControlPlane controlPlane, CancellationToken cancellationToken)
     {
         try
         {

@@ -12,19 +12,13 @@ public static class PostEvictionRotations
     /// service-account and encryption keys.
     /// </summary>
     public static IReadOnlyList<string> Order { get; } =
-    [
-        RotationTargetNames.Cluster,
-        RotationTargetNames.Etcd,
-        RotationTargetNames.FrontProxy,
-        RotationTargetNames.ServiceAccount,
-        RotationTargetNames.Encryption,
-    ];
+    [RotationName.Cluster, RotationName.Etcd, RotationName.FrontProxy, RotationName.ServiceAccount, RotationName.Encryption];
 
     /// <summary>
     /// Returns the key rotations needed after evicting a compromised node of this role. A control-plane node knew every key, so all are
     /// rotated. For a worker only the cluster CA is rotated, which is the only way to revoke its certificates.
     /// </summary>
-    public static IReadOnlyList<string> Of(string role) => role == NodeRoles.Worker ? [RotationTargetNames.Cluster] : Order;
+    public static IReadOnlyList<string> Of(string role) => role == NodeRoles.Worker ? [RotationName.Cluster] : Order;
 
     /// <summary>Returns the rotations needed after evicting this node. A demoted node may still have the control plane's keys.</summary>
     public static IReadOnlyList<string> Of(ControlPlaneNode node) =>
@@ -50,7 +44,7 @@ public static class PostEvictionRotations
     /// <param name="nodes">Every ControlPlaneNode.</param>
     /// <param name="controlPlane">Its status has the last rotation.</param>
     internal static async Task<IReadOnlyList<string>> DueAsync(
-        EvictedNodeStore evicted,
+        EvictedNodes evicted,
         Informer<ControlPlaneNode> nodes,
         ControlPlane controlPlane,
         CancellationToken cancellationToken

@@ -8,4 +8,4 @@ namespace Cpctl.Pki.Rotation;
 /// <param name="Rotation">The rotation that is carried out.</param>
 /// <param name="Signers">The published CAs and keys.</param>
 /// <param name="KeyRing">The active, next and retired keys of the kind that is rotated.</param>
-internal sealed record RotationContext(ControlPlane ControlPlane, KeyRotationStatus Rotation, ClusterKeySet Signers, KeyRing KeyRing);
+internal sealed record RotationContext(ControlPlane ControlPlane, KeyRotationStatus Rotation, SignerSet Signers, KeyRing KeyRing);

@@ -22,7 +22,7 @@ public sealed class RotationController : ControlPlaneControllerBase
     private readonly Func<long, ClusterKeysStatus?> _keysOf;
     private readonly OperatorNodeIdentity _node;
     private readonly OperatorSignersSecret _published;
-    private readonly EvictedNodeStore _evicted;
+    private readonly EvictedNodes _evicted;
     private readonly RotationReporter _report;
     private readonly KeyRotator _rotator;
 
@@ -49,15 +49,15 @@ public sealed class RotationController : ControlPlaneControllerBase
     {
         (_client, _nodes, _keysOf, _node) = (client, nodes, keysOf, node);
         _published = new OperatorSignersSecret(client, recorder, nodes, node, logger);
-        _evicted = new EvictedNodeStore(client);
+        _evicted = new EvictedNodes(client);
         _report = new RotationReporter(client, recorder, time);
         _rotator = new KeyRotator(
             new Dictionary<string, IRotationHooks>(StringComparer.Ordinal)
             {
-                [RotationTargetNames.Cluster] = new ClusterCaRotationHooks(client, time),
-                [RotationTargetNames.FrontProxy] = new ExtensionApiCaHooks(client, CaKind.FrontProxy, ExtensionApiCaHooks.FrontProxies),
-                [RotationTargetNames.ServiceAccount] = new TokenRotationHooks(client, time, logger),
-                [RotationTargetNames.Encryption] = new ReencryptionHooks(storage, time, logger),
+                [RotationName.Cluster] = new ClusterCaRotationHooks(client, time),
+                [RotationName.FrontProxy] = new ExtensionApiCaHooks(client, CaKind.FrontProxy, ExtensionApiCaHooks.FrontProxies),
+                [RotationName.ServiceAccount] = new TokenRotationHooks(client, time, logger),
+                [RotationName.Encryption] = new ReencryptionHooks(storage, time, logger),
             },
             new RotationObserver(client, keysOf),
             new NextClusterKeySetBuilder(client, nodes, node, time),
@@ -132,13 +132,13 @@ public sealed class RotationController : ControlPlaneControllerBase
         return await _rotator.ContinueAsync(current, queue.Next(current, signers), signers, secret, cancellationToken);
     }
 
-    private NextRotationSelector Queue(ControlPlane controlPlane, IReadOnlyList<string> evicted, ClusterKeySet signers) =>
+    private NextRotationSelector Queue(ControlPlane controlPlane, IReadOnlyList<string> evicted, SignerSet signers) =>
         new(
             _nodes.List(),
             EncryptionConfigChangeDetector.IsDue(controlPlane, signers.Encryption, _nodes.List())
-                ? [.. evicted, RotationTargetNames.Encryption]
+                ? [.. evicted, RotationName.Encryption]
                 : evicted,
             Time.GetUtcNow(),
-            KmsReadiness.Problem(signers.Encryption.KmsEndpoints, _nodes.List()) is null ? null : RotationTargetNames.Encryption
+            KmsReadiness.Problem(signers.Encryption.KmsEndpoints, _nodes.List()) is null ? null : RotationName.Encryption
         );
 }

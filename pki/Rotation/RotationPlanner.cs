@@ -19,7 +19,7 @@ internal static class RotationPlanner
     internal static RotationStep Next(
         KeyRing ring,
         IReadOnlyCollection<NodeTrustState> nodes,
-        IReadOnlyCollection<RemainingRetiredKeyUsage> remaining
+        IReadOnlyCollection<RetiredKeyUse> remaining
     ) =>
         ring.Phase switch
         {
@@ -35,7 +35,7 @@ internal static class RotationPlanner
     internal static (string Step, string? Waiting) Stage(
         KeyRing ring,
         IReadOnlyCollection<NodeTrustState> nodes,
-        IReadOnlyCollection<RemainingRetiredKeyUsage> remaining
+        IReadOnlyCollection<RetiredKeyUse> remaining
     ) =>
         ring.Phase switch
         {
@@ -51,7 +51,7 @@ internal static class RotationPlanner
     /// </summary>
     internal static RotationStep Settled(RotationStep next, DateTimeOffset end, DateTimeOffset now) =>
         next is RotationStep.ActivateNextKey && now < end
-            ? new RotationStep.WaitForRotationProgress($"pods receive the next key until {ReadableTimeFormatter.TimeOfDay(end)}")
+            ? new RotationStep.Wait($"pods receive the next key until {ReadableTime.TimeOfDay(end)}")
             : next;
 
     /// <summary>Whether every node has stopped using the retired key, so that its remaining uses can only decrease.</summary>
@@ -61,35 +61,35 @@ internal static class RotationPlanner
     private static string? Reason(RotationStep step) =>
         step switch
         {
-            RotationStep.WaitForRotationProgress wait => wait.Reason,
+            RotationStep.Wait wait => wait.Reason,
             RotationStep.RewriteDataWithActiveKey replace => $"the old key is still needed for {replace.What}",
             _ => null,
         };
 
     private static RotationStep Publishing(KeyRing ring, IReadOnlyCollection<NodeTrustState> nodes) =>
         Names(nodes.Where(node => !node.IsReadyFor(ring.Next!))) is { } behind
-            ? new RotationStep.WaitForRotationProgress($"the next key is not accepted yet by {behind}")
+            ? new RotationStep.Wait($"the next key is not accepted yet by {behind}")
             : new RotationStep.ActivateNextKey();
 
     private static RotationStep Replacing(
         KeyRing ring,
         IReadOnlyCollection<NodeTrustState> nodes,
-        IReadOnlyCollection<RemainingRetiredKeyUsage> remaining
+        IReadOnlyCollection<RetiredKeyUse> remaining
     )
     {
         if (Names(nodes.Where(node => !node.HasMovedTo(ring.Active))) is { } behind)
-            return new RotationStep.WaitForRotationProgress($"the old key is still used by {behind}");
+            return new RotationStep.Wait($"the old key is still used by {behind}");
 
         // Check the retired key's remaining uses only now that all nodes have switched, because no new use can appear any more.
         var needed = remaining.Where(use => use.Key == ring.Retired).ToList();
         return needed.Find(use => use.CanBeReplaced) is { } kept ? new RotationStep.RewriteDataWithActiveKey(kept.What)
-            : needed is [var first, ..] ? new RotationStep.WaitForRotationProgress($"the old key is still needed for {first.What}")
+            : needed is [var first, ..] ? new RotationStep.Wait($"the old key is still needed for {first.What}")
             : new RotationStep.DropRetiredKey();
     }
 
     private static string? Names(IEnumerable<NodeTrustState> nodes)
     {
         var names = nodes.Select(node => node.Name).Order(StringComparer.Ordinal).ToList();
-        return names.Count == 0 ? null : NameListFormatter.Of(names);
+        return names.Count == 0 ? null : NameList.Of(names);
     }
 }

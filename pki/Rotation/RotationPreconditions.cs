@@ -15,12 +15,12 @@ public static class RotationPreconditions
     /// </exception>
     public static void Check(string name, ControlPlane controlPlane, IReadOnlyCollection<ControlPlaneNode> nodes)
     {
-        if (!RotationTargetNames.All.Contains(name, StringComparer.Ordinal))
+        if (!RotationName.All.Contains(name, StringComparer.Ordinal))
         {
             throw new CpctlException(
                 ExitCode.BadInput,
                 $"{name} can't be rotated",
-                $"the names are {string.Join(", ", RotationTargetNames.All)}",
+                $"the names are {string.Join(", ", RotationName.All)}",
                 "`cpctl certs list` lists CAs and certificates. To renew a certificate, run `cpctl certs renew`."
             );
         }
@@ -35,7 +35,7 @@ public static class RotationPreconditions
             );
         }
 
-        if (name == RotationTargetNames.ServiceAccount && controlPlane.Spec.ApiServer.ServiceAccountSigningEndpoint is { } signer)
+        if (name == RotationName.ServiceAccount && controlPlane.Spec.ApiServer.ServiceAccountSigningEndpoint is { } signer)
         {
             throw new CpctlException(
                 ExitCode.Refused,
@@ -60,7 +60,7 @@ public static class RotationPreconditions
     /// <summary>Describes a running rotation in one sentence.</summary>
     public static string Text(KeyRotationStatus rotation)
     {
-        var since = rotation.Since is { } moment ? ReadableTimeFormatter.Seconds(moment) : "just now";
+        var since = rotation.Since is { } moment ? ReadableTime.Seconds(moment) : "just now";
         return $"{rotation.Name} is being rotated: {rotation.Step} since {since}{(rotation.Waiting is { } waiting ? $": {waiting}" : "")}";
     }
 

@@ -49,12 +49,7 @@ internal sealed class RotationReporter(IKubernetesClient client, EventRecorder r
     /// <summary>
     /// Restores status.keys and a completed status.rotation from the cluster's CAs and keys, after the ControlPlane was recreated.
     /// </summary>
-    internal Task RecallAsync(
-        KeyRotationStatus rotation,
-        ClusterKeySet signers,
-        IEnumerable<string> lines,
-        CancellationToken cancellationToken
-    )
+    internal Task RecallAsync(KeyRotationStatus rotation, SignerSet signers, IEnumerable<string> lines, CancellationToken cancellationToken)
     {
         var names = lines.Append(rotation.Name).Where(name => name.Length > 0).Distinct(StringComparer.Ordinal);
         var status = new JsonObject { ["keys"] = Json(KeysStatusBuilder.Describe(signers, names)) };

@@ -6,7 +6,7 @@ using Cpctl.Pki.Rotation.Provided;
 namespace Cpctl.Pki.Rotation;
 
 /// <summary>A user's rotation request, stored in an annotation of the ControlPlane.</summary>
-/// <param name="Name">One of <see cref="RotationTargetNames"/>.</param>
+/// <param name="Name">One of <see cref="RotationName"/>.</param>
 /// <param name="Id">Never used twice: each request is carried out once.</param>
 /// <param name="Fingerprint">
 /// The fingerprint of a user-supplied CA, so that write access to its Secret (<see cref="UserSuppliedCaSecret"/>) is not enough to swap
@@ -22,8 +22,8 @@ public sealed record RotationRequest(string Name, string Id, string? Fingerprint
     public static RotationRequest? Of(ControlPlane controlPlane) =>
         controlPlane.Metadata.Annotations?.GetValueOrDefault(WellKnownNames.RotateAnnotation)?.Split('/')
             is [var name, { Length: > 0 } id, .. var rest]
-        && RotationTargetNames.All.Contains(name, StringComparer.Ordinal)
-        && (rest is [] || (rest is [Provided] or [Provided, { Length: > 0 }] && RotationTargetNames.Authority(name) is not null))
+        && RotationName.All.Contains(name, StringComparer.Ordinal)
+        && (rest is [] || (rest is [Provided] or [Provided, { Length: > 0 }] && RotationName.Authority(name) is not null))
             ? new RotationRequest(
                 name,
                 id,
@@ -46,14 +46,14 @@ public sealed record RotationRequest(string Name, string Id, string? Fingerprint
     /// without losing quorum, so the rotation would wait forever and block all other rotations.
     /// </summary>
     public static bool WouldNeverEnd(string name, ControlPlane controlPlane, int members) =>
-        name == RotationTargetNames.Etcd && members == 2 && !controlPlane.Spec.Rollout.AllowOutage;
+        name == RotationName.Etcd && members == 2 && !controlPlane.Spec.Rollout.AllowOutage;
 
     /// <summary>Creates a request whose id is derived from the time.</summary>
     /// <param name="moment">The current time.</param>
     /// <param name="name">What to rotate.</param>
     /// <param name="fingerprint">The fingerprint of a user-supplied CA; null when cpctl generates the key.</param>
     public static RotationRequest At(DateTimeOffset moment, string name, string? fingerprint) =>
-        new(name, CompactTimeFormatter.Milliseconds(moment), fingerprint);
+        new(name, CompactTime.Milliseconds(moment), fingerprint);
 
     /// <summary>
     /// Returns a merge patch that submits the request. It fails with a conflict if the ControlPlane changed since it was read.

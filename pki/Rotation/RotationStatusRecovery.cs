@@ -21,7 +21,7 @@ internal static class RotationStatusRecovery
     /// </summary>
     public static KeyRotationStatus? Of(
         ControlPlane controlPlane,
-        ClusterKeySet signers,
+        SignerSet signers,
         IEnumerable<ControlPlaneNode> nodes,
         DateTimeOffset now
     )

@@ -12,7 +12,7 @@ internal abstract record RotationStep
     internal sealed record NoRotationInProgress : RotationStep;
 
     /// <param name="Reason">A sentence that names what the rotation waits for.</param>
-    internal sealed record WaitForRotationProgress(string Reason) : RotationStep;
+    internal sealed record Wait(string Reason) : RotationStep;
 
     /// <summary>Starts signing or encrypting with the next key; see <see cref="KeyRing.Activate"/>.</summary>
     internal sealed record ActivateNextKey : RotationStep;

@@ -13,7 +13,7 @@ internal static class TrustStateReader
     /// Use comes from its reported certificates, because they are reissued without a rollout.
     /// </summary>
     /// <param name="node">The node, with its agent's report.</param>
-    /// <param name="name">One of <see cref="RotationTargetNames"/>.</param>
+    /// <param name="name">One of <see cref="RotationName"/>.</param>
     /// <param name="ring">The published active, next and retired keys.</param>
     /// <param name="keysOf">Looks up the keys in a revision by its number; null if it is unknown or predates all rotations.</param>
     internal static NodeTrustState OfCertificates(ControlPlaneNode node, string name, KeyRing ring, Func<long, ClusterKeysStatus?> keysOf)

@@ -32,9 +32,9 @@ public sealed class CaKeyPair
     internal IReadOnlyList<X509Certificate2> Path => Issuers.Count == 0 ? [] : [Certificate, .. Issuers.SkipLast(1)];
 
     /// <summary>SHA-256 of the certificate, 64 hexadecimal digits. Tells a CA from its successors, which have the same name.</summary>
-    public string Fingerprint => CaBundleParser.Fingerprint(Certificate);
+    public string Fingerprint => AuthorityBundle.Fingerprint(Certificate);
 
-    public CaPublicKeyPin Pin => CaPublicKeyPin.Of(Certificate);
+    public AuthorityPin Pin => AuthorityPin.Of(Certificate);
 
     /// <summary>The common name of each kind of CA, as in kubeadm: kubernetes, etcd-ca, front-proxy-ca.</summary>
     public static string CommonName(CaKind kind) =>
@@ -71,7 +71,7 @@ public sealed class CaKeyPair
     /// <exception cref="CryptographicException">Unreadable, or the key does not belong to the certificate.</exception>
     public static CaKeyPair FromPem(string certificates, string key)
     {
-        var chain = CaBundleParser.Read(certificates);
+        var chain = AuthorityBundle.Read(certificates);
         var authority =
             chain.Count > 0
                 ? new CaKeyPair(chain[0], PrivateKey.FromPem(key), [.. chain.Skip(1)])

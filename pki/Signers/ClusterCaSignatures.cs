@@ -11,7 +11,7 @@ public static class ClusterCaSignatures
 {
     /// <param name="signers">The cluster's CAs and keys; only the cluster CA's keys are used.</param>
     /// <param name="content">The data. It must begin with a label for its purpose, so that the signature fits no other purpose.</param>
-    public static IReadOnlyDictionary<string, byte[]> Sign(ClusterKeySet signers, byte[] content) =>
+    public static IReadOnlyDictionary<string, byte[]> Sign(SignerSet signers, byte[] content) =>
         signers.Cluster.Trusted.ToDictionary(
             authority => authority.Fingerprint,
             authority => authority.Key.Sign(content),
@@ -25,7 +25,7 @@ public static class ClusterCaSignatures
         byte[] content
     ) =>
         authorities.Any(authority =>
-            signatures.TryGetValue(CaBundleParser.Fingerprint(authority), out var signature)
+            signatures.TryGetValue(AuthorityBundle.Fingerprint(authority), out var signature)
             && signature is { Length: > 0 }
             && Verifies(authority, content, signature)
         );

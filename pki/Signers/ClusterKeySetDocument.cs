@@ -7,9 +7,9 @@ internal sealed class ClusterKeySetDocument
 {
     public required int Version { get; init; }
     public required Guid ClusterId { get; init; }
-    public required CaKeyRingDocument Cluster { get; init; }
-    public required CaKeyRingDocument Etcd { get; init; }
-    public required CaKeyRingDocument FrontProxy { get; init; }
+    public required AuthorityKeyRingDocument Cluster { get; init; }
+    public required AuthorityKeyRingDocument Etcd { get; init; }
+    public required AuthorityKeyRingDocument FrontProxy { get; init; }
     public required ServiceAccountKeysDocument ServiceAccounts { get; init; }
     public required EncryptionKeysDocument Encryption { get; init; }
 

@@ -20,7 +20,7 @@ internal static class ClusterKeySetMapper
     /// <summary>The format version of signers.json when it has <see cref="EncryptionKey.None"/>, which an older cpctl can't read.</summary>
     private const int VersionWithoutEncryption = 4;
 
-    internal static ClusterKeySetDocument ToDocument(ClusterKeySet signers) =>
+    internal static ClusterKeySetDocument ToDocument(SignerSet signers) =>
         new()
         {
             Version = VersionOf(signers.Encryption),
@@ -46,12 +46,12 @@ internal static class ClusterKeySetMapper
             Authenticated = signers.IsAuthenticated ? true : null,
         };
 
-    internal static ClusterKeySet FromDocument(ClusterKeySetDocument document) =>
+    internal static SignerSet FromDocument(ClusterKeySetDocument document) =>
         document.Version is < Version or > VersionWithoutEncryption
             ? throw new CryptographicException(
                 $"the signers have format {document.Version}; this cpctl reads up to {VersionWithoutEncryption}"
             )
-            : new ClusterKeySet
+            : new SignerSet
             {
                 ClusterId = document.ClusterId,
                 Cluster = Ring(document.Cluster),
@@ -81,7 +81,7 @@ internal static class ClusterKeySetMapper
         : keys.All.Any(key => key.Resources.Count > 0) ? VersionWithResources
         : Version;
 
-    private static CaKeyRingDocument Ring(CaKeyRing ring) =>
+    private static AuthorityKeyRingDocument Ring(CaKeyRing ring) =>
         new()
         {
             Active = One(ring.Active),
@@ -89,7 +89,7 @@ internal static class ClusterKeySetMapper
             Retired = [.. ring.Retired.Select(One)],
         };
 
-    private static CaKeyRing Ring(CaKeyRingDocument ring) =>
+    private static CaKeyRing Ring(AuthorityKeyRingDocument ring) =>
         new()
         {
             Active = One(ring.Active),
@@ -102,7 +102,7 @@ internal static class ClusterKeySetMapper
         where T : class =>
         list.Select(one => one ?? throw new CryptographicException("the signers cannot be read: a list in them holds null"));
 
-    internal static CaDocument One(CaKeyPair authority) =>
+    internal static AuthorityDocument One(CaKeyPair authority) =>
         new()
         {
             Certificate = authority.CertificatePem,
@@ -110,7 +110,7 @@ internal static class ClusterKeySetMapper
             Key = authority.Key.ToPem(),
         };
 
-    internal static CaKeyPair One(CaDocument document) => CaKeyPair.FromPem(document.Certificate + document.Issuers, document.Key);
+    internal static CaKeyPair One(AuthorityDocument document) => CaKeyPair.FromPem(document.Certificate + document.Issuers, document.Key);
 
     private static EncryptionKeyDocument Key(EncryptionKey key) =>
         new()

@@ -8,5 +8,5 @@ internal sealed class UserSuppliedCaDocument
     /// <summary>The id of the only rotation request for which this CA may be used.</summary>
     public required string Request { get; init; }
 
-    public required CaDocument Authority { get; init; }
+    public required AuthorityDocument Authority { get; init; }
 }

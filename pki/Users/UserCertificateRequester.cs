@@ -31,7 +31,7 @@ internal sealed class UserCertificateRequester(IKubernetesClient client, TimePro
     internal async Task<string> SignAsync(UserKubeconfigRequest user, PrivateKey key, CancellationToken cancellationToken)
     {
         var request = await SubmitAsync(user, key, cancellationToken);
-        var answers = new CsrApproverAndSigner(client, time);
+        var answers = new CsrResponder(client, time);
         var started = time.GetTimestamp();
         while (true)
         {
@@ -39,7 +39,7 @@ internal sealed class UserCertificateRequester(IKubernetesClient client, TimePro
             {
                 request = await answers.ApproveAsync(request, JoinDecision.Approve($"kubeconfig of user {user.Name}"), cancellationToken);
                 var remedy = $"`kubectl describe csr {request.Metadata.Name}` shows who refused it.";
-                if (CsrApproverAndSigner.Certificate(request, "the cluster does not sign this certificate", _ => remedy) is { } certificate)
+                if (CsrResponder.Certificate(request, "the cluster does not sign this certificate", _ => remedy) is { } certificate)
                     return certificate;
             }
             catch (Exception e) when (IsPassing(e) && time.GetElapsedTime(started) < Limit)

@@ -28,13 +28,8 @@ public sealed class UserKubeconfigIssuer(IKubernetesClient client, TimeProvider 
         var address = await PrepareAsync(user, own, server, cancellationToken);
         var (bindings, issued) = (new UserRoleBinder(client), new IssuedKubeconfigStore(client, time));
         var authority = own.AuthorityPem
-            ?? ClusterInfoConfigMap.AuthoritiesOf(
-                await client.TryGetAsync(
-                    ResourceTypes.ConfigMaps,
-                    ClusterInfoConfigMap.Namespace,
-                    ClusterInfoConfigMap.Name,
-                    cancellationToken
-                )
+            ?? ClusterInfo.AuthoritiesOf(
+                await client.TryGetAsync(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name, cancellationToken)
             );
         var key = PrivateKey.Create(KeyAlgorithm.EcdsaP256);
         var pem = await new UserCertificateRequester(client, time).SignAsync(user, key, cancellationToken);

@@ -63,7 +63,7 @@ public sealed partial class BackupAgent : KeyedController<string>
         TimeProvider time,
         ILoggerFactory loggers,
         string version,
-        ICriClient cri,
+        ICri cri,
         ContinuousBackup? continuous = null
     )
         : base(Declaration.Name, time, loggers.CreateLogger<BackupAgent>())
@@ -139,7 +139,7 @@ public sealed partial class BackupAgent : KeyedController<string>
             given is not null
             && !UpgradeBackupPlanner.HoldsRollout(given)
             && _context.ControlPlane?.Spec.Backup is { } spec
-            && BundleDestinationUpload.Awaited(spec, _reaches, waited) is { } directory
+            && BundleDelivery.Awaited(spec, _reaches, waited) is { } directory
         )
         {
             LogNotReached(_logger, given.Metadata.Name!, directory);
@@ -170,10 +170,7 @@ public sealed partial class BackupAgent : KeyedController<string>
         await ReportAsync(name, BackupStatusPatch.Phase(BackupPhases.Running), cancellationToken);
         LogBegun(_logger, name);
         var spec = _context.ControlPlane?.Spec.Backup;
-        List<BundleDestinationUpload> deliveries =
-        [
-            .. (spec?.Destinations() ?? []).Select(destination => new BundleDestinationUpload(destination)),
-        ];
+        List<BundleDelivery> deliveries = [.. (spec?.Destinations() ?? []).Select(destination => new BundleDelivery(destination))];
         try
         {
             var began = backup.Status!.StartedAt ?? _time.GetUtcNow();
@@ -218,12 +215,12 @@ public sealed partial class BackupAgent : KeyedController<string>
 
     private async Task<byte[]> MakeAsync(
         BackupSpec spec,
-        List<BundleDestinationUpload> deliveries,
+        List<BundleDelivery> deliveries,
         DateTimeOffset began,
         CancellationToken cancellationToken
     )
     {
-        await BundleDestinationUpload.EachAsync(
+        await BundleDelivery.EachAsync(
             deliveries,
             one => one.OpenAsync(_context.Client, _reaches, _time, cancellationToken),
             cancellationToken

@@ -56,7 +56,7 @@ internal sealed partial class BundleReplication(
             .. all.Where(backup => backup.Status is { Phase: BackupPhases.Succeeded, File: { } file } && IsFileName(file))
                 .OrderByDescending(backup => backup.Status!.StartedAt),
         ];
-        var round = new ReplicationPassState();
+        var round = new ReplicationPass();
         foreach (var backup in backups)
         {
             var status = backup.Status!;
@@ -113,12 +113,7 @@ internal sealed partial class BundleReplication(
             || (_intact[key] = (await BundleStore.DescribeAsync(file.FullName, cancellationToken)).Hash == status.Sha256);
     }
 
-    private async Task<bool> TryCopyAsync(
-        EtcdBackup backup,
-        string directory,
-        ReplicationPassState round,
-        CancellationToken cancellationToken
-    )
+    private async Task<bool> TryCopyAsync(EtcdBackup backup, string directory, ReplicationPass round, CancellationToken cancellationToken)
     {
         var (status, file) = (backup.Status!, backup.Status!.File!);
         if (round.CopiedTo is not null || _expired.Contains((directory, file)) || isShare(directory))
@@ -173,7 +168,7 @@ internal sealed partial class BundleReplication(
     [LoggerMessage(5090, LogLevel.Information, "Copied {File} from {Node} to {Directory}, read back and verified.")]
     private static partial void LogCopied(ILogger logger, string file, string node, string directory);
 
-    private sealed class ReplicationPassState
+    private sealed class ReplicationPass
     {
         /// <summary>The nodes to skip because a download from them has failed. Each retry could cost another timeout.</summary>
         public HashSet<string> Failed { get; } = [];

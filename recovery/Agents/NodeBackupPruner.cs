@@ -51,7 +51,7 @@ internal sealed partial class NodeBackupPruner(AgentControllerContext context, N
     public async Task ApplyAsync(
         EtcdBackup made,
         BackupSpec spec,
-        IReadOnlyList<BundleDestinationUpload> deliveries,
+        IReadOnlyList<BundleDelivery> deliveries,
         IEnumerable<EtcdBackup> backups,
         CancellationToken cancellationToken
     )
@@ -127,7 +127,7 @@ internal sealed partial class NodeBackupPruner(AgentControllerContext context, N
         CancellationToken cancellationToken
     )
     {
-        if (ClusterKeySet.TryLoad(paths) is not { } signers)
+        if (SignerSet.TryLoad(paths) is not { } signers)
             return [];
         var outcomes = await NodeBackupRunner.PruneAsync(store, spec, newest, signers, cancellationToken);
         var gone = outcomes[FileDeletionResult.Done].Concat(outcomes[FileDeletionResult.Hidden]).ToHashSet(StringComparer.Ordinal);

@@ -28,7 +28,7 @@ internal sealed class NodeBackupRunner(NodePaths paths, NodeIdentity node, EtcdC
     /// <exception cref="IOException">The bundle can't be written locally.</exception>
     /// <returns>The age file key, known only to this process and the recipients. A test restore decrypts the bundle with it.</returns>
     public async Task<byte[]> MakeAsync(
-        IReadOnlyList<BundleDestinationUpload> deliveries,
+        IReadOnlyList<BundleDelivery> deliveries,
         BackupSpec spec,
         IReadOnlyCollection<string> endpoints,
         DateTimeOffset began,
@@ -38,7 +38,7 @@ internal sealed class NodeBackupRunner(NodePaths paths, NodeIdentity node, EtcdC
         Clear();
         try
         {
-            var view = await new EtcdClusterObserver(pool).ObserveAsync(endpoints, cancellationToken);
+            var view = await new ClusterObserver(pool).ObserveAsync(endpoints, cancellationToken);
             var source = SnapshotMemberSelector.Choose(view, node.Name)
                 ?? throw new IOException($"no etcd voter answers: {view.Problem ?? "none could be reached"}");
             var recipients = AgeKeyReader.Recipients(spec);
@@ -60,12 +60,12 @@ internal sealed class NodeBackupRunner(NodePaths paths, NodeIdentity node, EtcdC
                 CopiedTo = deliveries[0].Failure is null ? deliveries[0].Store.LocalDirectory : null,
             };
             var made = await new BackupBundleCreator(paths, time, cpctlVersion).MakeAsync(request, cancellationToken);
-            var signers = ClusterKeySet.TryLoad(paths)
+            var signers = SignerSet.TryLoad(paths)
                 ?? throw new IOException($"{paths.SignersFile} is missing: the backup's record can't be signed");
-            await BundleDestinationUpload.EachAsync(deliveries, StoreAsync, cancellationToken);
+            await BundleDelivery.EachAsync(deliveries, StoreAsync, cancellationToken);
             return request.FileKey;
 
-            async Task StoreAsync(BundleDestinationUpload delivery)
+            async Task StoreAsync(BundleDelivery delivery)
             {
                 var watch = delivery.Store.LocalDirectory is { } directory
                     ? BackupDiskSpaceChecker.Watch(directory, [paths.EtcdDataDirectory, paths.StateDirectory], FileSystemSpace.Of)
@@ -101,7 +101,7 @@ internal sealed class NodeBackupRunner(NodePaths paths, NodeIdentity node, EtcdC
         BundleStore store,
         BackupSpec spec,
         BundleMetadata made,
-        ClusterKeySet signers,
+        SignerSet signers,
         CancellationToken cancellationToken
     )
     {
@@ -116,7 +116,7 @@ internal sealed class NodeBackupRunner(NodePaths paths, NodeIdentity node, EtcdC
     /// interrupted attempt or an equally named node of another cluster may already have used it.
     /// </summary>
     private static async Task<string> FreeNameAsync(
-        IReadOnlyList<BundleDestinationUpload> deliveries,
+        IReadOnlyList<BundleDelivery> deliveries,
         Func<int, string> nameAfter,
         CancellationToken cancellationToken
     )
@@ -124,7 +124,7 @@ internal sealed class NodeBackupRunner(NodePaths paths, NodeIdentity node, EtcdC
         for (var second = 0; ; second++)
         {
             var (name, isUsed) = (nameAfter(second), false);
-            await BundleDestinationUpload.EachAsync(
+            await BundleDelivery.EachAsync(
                 deliveries,
                 async delivery =>
                 {

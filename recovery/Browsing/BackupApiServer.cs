@@ -16,7 +16,7 @@ namespace Cpctl.Recovery.Browsing;
 /// <param name="progress">Receives progress messages.</param>
 public sealed class BackupApiServer(BackupOpenDependencies access, BackupTrustPolicy trust, TextWriter progress)
 {
-    private readonly NodeCommandDependencies _services = access.Services;
+    private readonly NodeServices _services = access.Services;
 
     /// <summary><c>cpctl backup open</c>: serves the backup until the time is up or the user cancels.</summary>
     /// <param name="ready">Receives a description of the backup and the kubeconfig's path, once the API server answers.</param>
@@ -54,7 +54,7 @@ public sealed class BackupApiServer(BackupOpenDependencies access, BackupTrustPo
         if (
             !_services.Host.IsRoot
             || NodeIdentity.TryLoad(_services.Paths) is not { Role: NodeRole.ControlPlane } node
-            || ClusterKeySet.TryLoad(_services.Paths) is not { } signers
+            || SignerSet.TryLoad(_services.Paths) is not { } signers
         )
         {
             throw new CpctlException(

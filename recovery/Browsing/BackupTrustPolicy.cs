@@ -10,12 +10,12 @@ namespace Cpctl.Recovery.Browsing;
 /// </summary>
 /// <param name="Pin">The public key hash of the CA that signed the backup; needed if that is a former CA or another cluster's.</param>
 /// <param name="AllowUnsigned">The user vouches for an unsigned bundle.</param>
-public sealed record BackupTrustPolicy(CaPublicKeyPin? Pin, bool AllowUnsigned)
+public sealed record BackupTrustPolicy(AuthorityPin? Pin, bool AllowUnsigned)
 {
     /// <param name="cluster">The id of the cluster that the backup claims to come from.</param>
     /// <param name="own">This node's copy of the cluster's CAs and keys.</param>
     /// <returns>Null if the backup is accepted.</returns>
-    internal CpctlException? Objection(BundleCaIdentity origin, Guid cluster, ClusterKeySet own) =>
+    internal CpctlException? Objection(BundleCaIdentity origin, Guid cluster, SignerSet own) =>
         cluster != own.ClusterId && Pin is null && !origin.IsSignedBy(own.Cluster)
             ? new CpctlException(
                 ExitCode.Refused,
@@ -23,5 +23,5 @@ public sealed record BackupTrustPolicy(CaPublicKeyPin? Pin, bool AllowUnsigned)
                 $"its CA has {origin.Pin}, which this node does not trust",
                 "Compare that pin with the one in the other cluster's join commands, and pass it as --ca-cert-hash."
             )
-            : BackupOriginVerifier.InPlaceObjection(origin, own, Pin, AllowUnsigned);
+            : BackupOriginRule.InPlaceObjection(origin, own, Pin, AllowUnsigned);
 }

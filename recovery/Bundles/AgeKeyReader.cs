@@ -54,7 +54,7 @@ public static class AgeKeyReader
     private static IReadOnlyList<IAgeIdentity> ParseAny(string text)
     {
         if (text.StartsWith('{'))
-            return [ExportedBackupFileKeys.Parse(text)];
+            return [FileKeyIdentity.Parse(text)];
         return AgeIdentity.ParseFile(text);
     }
 

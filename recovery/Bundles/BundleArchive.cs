@@ -20,8 +20,8 @@ internal sealed class BundleArchive : IDisposable
             if (unwrap is not null && Hold(AgePayload.Open(Content, unwrap)) is var payload)
                 (Content, Beside) = (payload, Hold(payload.CreateReader()));
 
-            if (SeekableZstdReader.IsCompressed(Content))
-                (Content, Beside) = (Hold(new SeekableZstdReader(Content)), Hold(new SeekableZstdReader(Beside)));
+            if (SeekableZstd.IsCompressed(Content))
+                (Content, Beside) = (Hold(new SeekableZstd(Content)), Hold(new SeekableZstd(Beside)));
         }
         catch
         {

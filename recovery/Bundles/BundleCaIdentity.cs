@@ -19,7 +19,7 @@ public sealed class BundleCaIdentity
     public bool IsSigned => _signed is not null;
 
     /// <summary>The pin (public key hash) of the cluster CA that issues certificates in a cluster restored from this backup.</summary>
-    public CaPublicKeyPin Pin => _held.Active.Pin;
+    public AuthorityPin Pin => _held.Active.Pin;
 
     /// <summary>Whether the backup's signature was made by the cluster CA that is stored in the backup itself.</summary>
     internal bool IsSignedByItsOwn => IsSignedBy(_held);
@@ -31,7 +31,7 @@ public sealed class BundleCaIdentity
     /// Whether the backup comes from the CA with this pin (public key hash). The backup must contain that CA's private key, and a signed
     /// backup must be signed by it. An unsigned backup passes, because only a holder of the key could have included it.
     /// </summary>
-    public bool IsOf(CaPublicKeyPin pin) =>
+    public bool IsOf(AuthorityPin pin) =>
         _held.Trusted.Any(authority => authority.Pin == pin && (!IsSigned || IsSignedBy([authority.Certificate])));
 
     private bool IsSignedBy(IEnumerable<X509Certificate2> authorities) => _signed?.IsSignedBy(authorities) == true;

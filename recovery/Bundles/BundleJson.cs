@@ -10,5 +10,5 @@ namespace Cpctl.Recovery.Bundles;
 )]
 [JsonSerializable(typeof(BundleManifest))]
 [JsonSerializable(typeof(BundleMetadata))]
-[JsonSerializable(typeof(ExportedBackupFileKeys))]
+[JsonSerializable(typeof(FileKeyIdentity))]
 internal sealed partial class BundleJson : JsonSerializerContext;

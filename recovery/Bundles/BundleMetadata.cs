@@ -91,7 +91,7 @@ public sealed record BundleMetadata
 
     /// <summary>Builds the file name of a backup bundle, which sorts by time and includes the node's name.</summary>
     internal static string NameOf(DateTimeOffset moment, string node, bool encrypted, bool compressed = false) =>
-        $"{Prefix}{CompactTimeFormatter.Seconds(moment)}-{node}{ExtensionOf(encrypted, compressed)}";
+        $"{Prefix}{CompactTime.Seconds(moment)}-{node}{ExtensionOf(encrypted, compressed)}";
 
     internal static string ExtensionOf(bool encrypted, bool compressed) => $".tar{(compressed ? ".zst" : "")}{(encrypted ? ".age" : "")}";
 
@@ -130,7 +130,7 @@ public sealed record StoredBundle(string Name, long SizeBytes, BundleMetadata? R
     /// <summary>
     /// Whether a trusted CA of the given cluster signed the backup's metadata file. Earlier releases did not sign these files.
     /// </summary>
-    public bool IsSignedBy(ClusterKeySet own) =>
+    public bool IsSignedBy(SignerSet own) =>
         RecordJson is { } json
         && Record?.Cluster == own.ClusterId
         && SignedJson.TryParse(json, BundleMetadata.SignedAs)?.IsSignedBy(own.Cluster.Trusted.Select(authority => authority.Certificate))

@@ -28,7 +28,7 @@ internal static class BundlePreamble
     /// <param name="parts">The files that the manifest lists, in that order, except the last one: the etcd snapshot.</param>
     /// <param name="signers">The keys that sign the manifest. The manifest has the hashes of all other files.</param>
     /// <exception cref="IOException">A file can't be read, or the files do not fit into the gap.</exception>
-    public static byte[] Of(BundleManifest manifest, IReadOnlyList<BundleInputFile> parts, ClusterKeySet signers, int gap)
+    public static byte[] Of(BundleManifest manifest, IReadOnlyList<BundleInputFile> parts, SignerSet signers, int gap)
     {
         using var head = new MemoryStream();
         using var tar = new TarWriter(head, TarEntryFormat.Pax, leaveOpen: true);

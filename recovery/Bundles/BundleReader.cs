@@ -33,7 +33,7 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
     public IByteSource? SnapshotSource { get; private set; }
 
     /// <summary>The cluster's CAs and keys, set by reading the bundle; null if they are missing or unreadable.</summary>
-    public ClusterKeySet? Signers { get; private set; }
+    public SignerSet? Signers { get; private set; }
 
     /// <summary>The contents of the bundle's small files that a restore needs, by path; available after reading.</summary>
     public IReadOnlyDictionary<string, byte[]> Kept => _kept;
@@ -182,7 +182,7 @@ internal sealed class BundleReader(IByteSource bundle, IByteSource? beside = nul
         var bytes = await ContentAsync(entry, cancellationToken);
         try
         {
-            Signers = ClusterKeySet.FromJson(bytes);
+            Signers = SignerSet.FromJson(bytes);
             if (Signers.ClusterId != manifest.Cluster.Id)
                 _problems.Add("the signers belong to another cluster");
         }

@@ -15,7 +15,7 @@ internal sealed class OpenedBundle : IDisposable
 
     private OpenedBundle(
         BundleVerifyResult report,
-        ClusterKeySet signers,
+        SignerSet signers,
         IReadOnlyDictionary<string, byte[]> files,
         IByteSource snapshot,
         List<IDisposable> held
@@ -30,7 +30,7 @@ internal sealed class OpenedBundle : IDisposable
 
     public BundleVerifyResult Report { get; }
 
-    public ClusterKeySet Signers { get; private set; }
+    public SignerSet Signers { get; private set; }
 
     public bool IsOfKubeadm => Report.Manifest.Kubeadm is not null;
 
@@ -114,7 +114,7 @@ internal sealed class OpenedBundle : IDisposable
         return part;
     }
 
-    public void Advance(IndexedSnapshot snapshot, ClusterKeySet signers, SegmentReplayResult pointInTime) =>
+    public void Advance(IndexedSnapshot snapshot, SignerSet signers, SegmentReplayResult pointInTime) =>
         (Snapshot, Signers, Moment) = (snapshot, signers, pointInTime);
 
     public void Dispose() => _held.ForEach(one => one.Dispose());

@@ -5,15 +5,15 @@ using ZstdSharp;
 namespace Cpctl.Recovery.Bundles;
 
 /// <summary>
-/// Compresses a stream into the format that <see cref="SeekableZstdReader"/> reads. The seek table follows the last frame.
+/// Compresses a stream into the format that <see cref="SeekableZstd"/> reads. The seek table follows the last frame.
 /// </summary>
 /// <param name="output">The caller keeps ownership.</param>
-internal sealed class SeekableZstdWriter(Stream output) : ChunkWriter(SeekableZstdReader.FrameBytes)
+internal sealed class SeekableZstdWriter(Stream output) : ChunkWriter(SeekableZstd.FrameBytes)
 {
     /// <summary>Uses zstd's fastest ordinary level, because a backup shares the CPU with etcd.</summary>
     private readonly Compressor _compressor = new(1);
 
-    private readonly byte[] _frame = new byte[Compressor.GetCompressBound(SeekableZstdReader.FrameBytes)];
+    private readonly byte[] _frame = new byte[Compressor.GetCompressBound(SeekableZstd.FrameBytes)];
     private readonly List<(int Stored, int Plain)> _sizes = [];
 
     protected override void WriteChunk(long index, bool isLast, ReadOnlySpan<byte> chunk)
@@ -34,8 +34,8 @@ internal sealed class SeekableZstdWriter(Stream output) : ChunkWriter(SeekableZs
     private void WriteTable()
     {
         using var table = new BinaryWriter(output, Encoding.UTF8, leaveOpen: true);
-        table.Write(SeekableZstdReader.TableMagic);
-        table.Write((_sizes.Count * SeekableZstdReader.EntryBytes) + SeekableZstdReader.FooterBytes);
+        table.Write(SeekableZstd.TableMagic);
+        table.Write((_sizes.Count * SeekableZstd.EntryBytes) + SeekableZstd.FooterBytes);
         foreach (var (stored, plain) in _sizes)
         {
             table.Write(stored);
@@ -44,6 +44,6 @@ internal sealed class SeekableZstdWriter(Stream output) : ChunkWriter(SeekableZs
 
         table.Write(_sizes.Count);
         table.Write((byte)0);
-        table.Write(SeekableZstdReader.FooterMagic);
+        table.Write(SeekableZstd.FooterMagic);
     }
 }

@@ -21,7 +21,7 @@ internal sealed class SignedJson
     /// <param name="json">An object without signatures.</param>
     /// <param name="purpose">The prefix of the signed content.</param>
     /// <param name="signers">The cluster's CAs and keys; the cluster CA's keys make the signatures.</param>
-    public static byte[] Sign(byte[] json, string purpose, ClusterKeySet signers, bool indented = true)
+    public static byte[] Sign(byte[] json, string purpose, SignerSet signers, bool indented = true)
     {
         using var document = JsonDocument.Parse(json);
         using var signed = new MemoryStream();

@@ -34,7 +34,7 @@ public sealed partial class ContinuousBackup(
 
     private readonly ContinuousBackupReporter _reporter = new(context, time);
     private volatile RunningSegmentWriters? _writing;
-    private (FileMetadataSnapshot Stamps, ClusterKeySet Set)? _signers;
+    private (FileMetadataSnapshot Stamps, SignerSet Set)? _signers;
 
     public static ControllerAccessDeclaration Declaration { get; } =
         new(
@@ -90,7 +90,7 @@ public sealed partial class ContinuousBackup(
         if (MemberIdentity.TryLoad(paths.MembershipFile) is not { ClusterId: { } etcd, Epoch: var epoch })
             return;
 
-        var history = new EtcdClusterIncarnation(context.Node.ClusterId, etcd, epoch);
+        var history = new EtcdLineage(context.Node.ClusterId, etcd, epoch);
         if (_writing is not { } writing || writing.History != history || !IsSame(writing.Spec, spec))
         {
             await StopAsync();
@@ -109,7 +109,7 @@ public sealed partial class ContinuousBackup(
         && one.Destinations().SequenceEqual(other.Destinations())
         && one.Recipients.SequenceEqual(other.Recipients, StringComparer.Ordinal);
 
-    private RunningSegmentWriters Start(BackupSpec spec, EtcdClusterIncarnation history)
+    private RunningSegmentWriters Start(BackupSpec spec, EtcdLineage history)
     {
         var setups = spec.Destinations()
             .Select(destination => (Location: destination.Location(), Setup: SetupOf(spec, destination, history)))
@@ -127,7 +127,7 @@ public sealed partial class ContinuousBackup(
         return new RunningSegmentWriters(spec, history, writers, stop, Task.WhenAll(running));
     }
 
-    private SegmentWriterOptions SetupOf(BackupSpec spec, BackupDestination destination, EtcdClusterIncarnation history) =>
+    private SegmentWriterOptions SetupOf(BackupSpec spec, BackupDestination destination, EtcdLineage history) =>
         new()
         {
             History = history,
@@ -179,12 +179,12 @@ public sealed partial class ContinuousBackup(
         );
     }
 
-    private ClusterKeySet Signers()
+    private SignerSet Signers()
     {
         lock (_reporter)
         {
             if (_signers is not { Stamps.Changed: false })
-                _signers = (new FileMetadataSnapshot([paths.SignersFile]), ClusterKeySet.FromJson(File.ReadAllBytes(paths.SignersFile)));
+                _signers = (new FileMetadataSnapshot([paths.SignersFile]), SignerSet.FromJson(File.ReadAllBytes(paths.SignersFile)));
 
             return _signers.Value.Set;
         }
@@ -214,7 +214,7 @@ public sealed partial class ContinuousBackup(
 
     private sealed record RunningSegmentWriters(
         BackupSpec Spec,
-        EtcdClusterIncarnation History,
+        EtcdLineage History,
         IReadOnlyList<(string Location, SegmentWriter Writer)> Writers,
         CancellationTokenSource Stop,
         Task Running

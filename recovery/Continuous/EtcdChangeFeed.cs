@@ -83,7 +83,7 @@ internal sealed class EtcdChangeFeed(SegmentWriterOptions setup) : IAsyncDisposa
             {
                 await member.ProbeAsync(cancellationToken);
                 var status = await member.StatusAsync(cancellationToken);
-                return EtcdIdFormatter.ToText(status.ClusterId) == setup.History.EtcdClusterId
+                return MemberId.ToText(status.ClusterId) == setup.History.EtcdClusterId
                     ? (member, status.Revision)
                     : throw new EtcdException(EtcdFailureKind.Refused, member.Endpoint, "it belongs to another etcd cluster");
             }

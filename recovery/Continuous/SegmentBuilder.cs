@@ -11,7 +11,7 @@ namespace Cpctl.Recovery.Continuous;
 /// </summary>
 /// <param name="previous">The segment to continue; null to begin a new chain of segments.</param>
 /// <param name="after">The etcd revision after which a new chain begins.</param>
-internal sealed class SegmentBuilder(SegmentWriterOptions setup, SegmentSpool spool, BackupSegment? previous, long after)
+internal sealed class SegmentBuilder(SegmentWriterOptions setup, SegmentSpool spool, Segment? previous, long after)
 {
     /// <summary>How many segments' file keys are cached, so that a test restore can decrypt the newest without the recovery key.</summary>
     private const int KeptKeys = 64;
@@ -23,15 +23,14 @@ internal sealed class SegmentBuilder(SegmentWriterOptions setup, SegmentSpool sp
     private static readonly TimeSpan LongestPause = TimeSpan.FromMinutes(1);
 
     private readonly ConcurrentQueue<(SegmentName Name, byte[] Key)> _fileKeys = new();
-    private BackupSegment? _previous = previous;
+    private Segment? _previous = previous;
 
     /// <summary>The generation of the cluster's keys that this process last stored in a segment; null if it has stored none.</summary>
     private long? _carried;
     private long _sealedAt;
 
     /// <summary>The etcd changes collected since the last backup segment was written.</summary>
-    public SegmentChangeBuffer Draft { get; private set; } =
-        new(previous?.Header.Last ?? after, previous?.Header.Until ?? default, setup.LeftOut);
+    public SegmentDraft Draft { get; private set; } = new(previous?.Header.Last ?? after, previous?.Header.Until ?? default, setup.LeftOut);
 
     /// <summary>Returns the age file key of a segment. Thread-safe.</summary>
     /// <returns>Null if this process has not written the segment, or has forgotten its key.</returns>
@@ -40,7 +39,7 @@ internal sealed class SegmentBuilder(SegmentWriterOptions setup, SegmentSpool sp
     /// <summary>Starts a new chain of segments after an etcd revision, and discards the collected changes.</summary>
     /// <param name="notBefore">The lower bound for the timestamps of the changes that follow.</param>
     public void Restart(long revision, DateTimeOffset notBefore) =>
-        (_previous, _carried, Draft) = (null, null, new SegmentChangeBuffer(revision, notBefore, setup.LeftOut));
+        (_previous, _carried, Draft) = (null, null, new SegmentDraft(revision, notBefore, setup.LeftOut));
 
     /// <summary>
     /// Writes the collected etcd changes as a segment if any of them is more than a status heartbeat, the segment is full, the cluster's
@@ -58,7 +57,7 @@ internal sealed class SegmentBuilder(SegmentWriterOptions setup, SegmentSpool sp
             Seal(Draft, signers);
     }
 
-    private void Seal(SegmentChangeBuffer draft, ClusterKeySet signers)
+    private void Seal(SegmentDraft draft, SignerSet signers)
     {
         // Start a new chain if no currently trusted CA signed the previous segment, because a reader could not verify the new one.
         var continued = _carried == signers.Generation || _previous?.IsSignedBy(signers) == true ? _previous : null;
@@ -78,8 +77,8 @@ internal sealed class SegmentBuilder(SegmentWriterOptions setup, SegmentSpool sp
             SegmentBody.Add(body, signers);
 
         // Empty the draft first, so that the changes are dropped if the spool rejects the segment. They are then read from etcd again.
-        Draft = new SegmentChangeBuffer(header.After, header.Until, setup.LeftOut);
-        var segment = BackupSegment.Seal(header, body.Written, signers, setup.Recipients, key);
+        Draft = new SegmentDraft(header.After, header.Until, setup.LeftOut);
+        var segment = Segment.Seal(header, body.Written, signers, setup.Recipients, key);
         spool.Add(segment);
         (Draft, _previous, _carried, _sealedAt) = (draft, segment, signers.Generation, setup.Time.GetTimestamp());
         _fileKeys.Enqueue((segment.Name, key));

@@ -22,10 +22,10 @@ internal sealed class SegmentSpool(string directory, long limit, Action<string> 
     /// <summary>Keeps the segments queued before an agent restart, if they follow those at the destination. Deletes the rest.</summary>
     /// <param name="stored">The newest segment at the destination; null if there is none.</param>
     /// <returns>The newest segment that is kept; null if none is.</returns>
-    public BackupSegment? Recover(SegmentName? stored)
+    public Segment? Recover(SegmentName? stored)
     {
         DirectoryCreator.Ensure(directory, FileModes.SecretDirectory);
-        BackupSegment? last = null;
+        Segment? last = null;
         foreach (var file in Directory.GetFiles(directory).Order(StringComparer.Ordinal))
         {
             if (
@@ -45,7 +45,7 @@ internal sealed class SegmentSpool(string directory, long limit, Action<string> 
         return last;
     }
 
-    public void Add(BackupSegment segment)
+    public void Add(Segment segment)
     {
         var options = new FileStreamOptions
         {
@@ -60,11 +60,11 @@ internal sealed class SegmentSpool(string directory, long limit, Action<string> 
     }
 
     /// <returns>Null if the file is damaged or gone.</returns>
-    public BackupSegment? TryRead(SegmentName name)
+    public Segment? TryRead(SegmentName name)
     {
         try
         {
-            return BackupSegment.Read(name, File.ReadAllBytes(At(name)));
+            return Segment.Read(name, File.ReadAllBytes(At(name)));
         }
         catch (Exception e) when (e is InvalidDataException or FileNotFoundException or DirectoryNotFoundException)
         {
@@ -82,7 +82,7 @@ internal sealed class SegmentSpool(string directory, long limit, Action<string> 
         File.Delete(At(oldest.Name));
     }
 
-    private void Enqueue(BackupSegment segment)
+    private void Enqueue(Segment segment)
     {
         Interlocked.Add(ref _bytes, segment.Content.Length);
         _waiting.Enqueue(new StoredSegment(segment.Name, segment.Content.Length));

@@ -28,7 +28,7 @@ internal sealed class SegmentUploader(SegmentWriterOptions setup, SegmentSpool s
     /// <summary>Finds the last segment that an earlier writer stored.</summary>
     /// <param name="revision">etcd's current revision. A file whose name claims a later one can't be from this etcd cluster.</param>
     /// <returns>The newest segment; null if there is none, or if it is not intact and signed by a CA that the node trusts.</returns>
-    public async Task<BackupSegment?> FindHeadAsync(long revision, ClusterKeySet signers, CancellationToken cancellationToken)
+    public async Task<Segment?> FindHeadAsync(long revision, SignerSet signers, CancellationToken cancellationToken)
     {
         var segments = new SegmentStore(await OpenAsync(cancellationToken), setup.History);
         var chains = await segments.ListAsync(cancellationToken);
@@ -41,7 +41,7 @@ internal sealed class SegmentUploader(SegmentWriterOptions setup, SegmentSpool s
 
     /// <summary>Uploads the spooled segments, oldest first.</summary>
     /// <exception cref="IOException">The destination fails. The remaining segments stay in the spool.</exception>
-    public async Task DrainAsync(ClusterKeySet signers, CancellationToken cancellationToken)
+    public async Task DrainAsync(SignerSet signers, CancellationToken cancellationToken)
     {
         var store = await OpenAsync(cancellationToken);
         var segments = new SegmentStore(store, setup.History);
@@ -77,10 +77,10 @@ internal sealed class SegmentUploader(SegmentWriterOptions setup, SegmentSpool s
 
     public void Dispose() => _store?.Dispose();
 
-    private async Task<BackupSegment?> TryReadAsync(
+    private async Task<Segment?> TryReadAsync(
         SegmentStore segments,
         SegmentName name,
-        ClusterKeySet signers,
+        SignerSet signers,
         CancellationToken cancellationToken
     )
     {
@@ -101,14 +101,14 @@ internal sealed class SegmentUploader(SegmentWriterOptions setup, SegmentSpool s
         return null;
     }
 
-    private async Task ListBundlesAsync(SegmentName? head, SegmentChains chains, ClusterKeySet signers, CancellationToken cancellationToken)
+    private async Task ListBundlesAsync(SegmentName? head, SegmentChains chains, SignerSet signers, CancellationToken cancellationToken)
     {
         var listed = (setup.Time.GetTimestamp(), setup.BundleChangeToken(), signers.Generation);
         var isMissing = _store!.LocalDirectory is { } directory && !Path.Exists(directory);
         List<BundleMetadata> own =
         [
             .. from bundle in isMissing ? [] : await _store.ListAsync(cancellationToken)
-            where bundle.IsVerified && EtcdClusterIncarnation.Of(bundle.Record!) == setup.History && bundle.IsSignedBy(signers)
+            where bundle.IsVerified && EtcdLineage.Of(bundle.Record!) == setup.History && bundle.IsSignedBy(signers)
             where bundle.Record!.Recipients == BundleMetadata.DigestOf(setup.Recipients)
             select bundle.Record!,
         ];

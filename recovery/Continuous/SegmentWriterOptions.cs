@@ -9,7 +9,7 @@ namespace Cpctl.Recovery.Continuous;
 /// <summary>The settings and dependencies of one <see cref="SegmentWriter"/>.</summary>
 internal sealed record SegmentWriterOptions
 {
-    public required EtcdClusterIncarnation History { get; init; }
+    public required EtcdLineage History { get; init; }
 
     public required string Node { get; init; }
 
@@ -32,7 +32,7 @@ internal sealed record SegmentWriterOptions
     public required Func<IReadOnlyList<string>> Endpoints { get; init; }
 
     /// <summary>Returns this node's current copy of the cluster's CAs and keys.</summary>
-    public required Func<ClusterKeySet> Signers { get; init; }
+    public required Func<SignerSet> Signers { get; init; }
 
     public required Func<CancellationToken, Task<BundleStore>> OpenStore { get; init; }
 

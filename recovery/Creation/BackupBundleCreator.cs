@@ -226,7 +226,7 @@ internal sealed class BackupBundleCreator(NodePaths paths, TimeProvider time, st
 internal sealed record BundleCreationRequest(
     string Output,
     IReadOnlyList<AgeRecipient> Recipients,
-    EtcdClusterView View,
+    ClusterView View,
     ObservedMember Source,
     Func<Stream, CancellationToken, Task> Fetch
 )

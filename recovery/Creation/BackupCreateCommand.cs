@@ -16,7 +16,7 @@ namespace Cpctl.Recovery.Creation;
 /// <summary><c>cpctl backup create</c>: an on-demand backup on a control-plane node.</summary>
 /// <param name="progress">Receives progress: the source member, the target file and the result.</param>
 /// <param name="connect">Connects to the API of the cluster that this node belongs to.</param>
-public sealed class BackupCreateCommand(NodeCommandDependencies services, TextWriter progress, Func<KubernetesClient> connect)
+public sealed class BackupCreateCommand(NodeServices services, TextWriter progress, Func<KubernetesClient> connect)
 {
     public bool Compress { get; init; }
 
@@ -63,7 +63,7 @@ public sealed class BackupCreateCommand(NodeCommandDependencies services, TextWr
                 "Start at least one control-plane node; `cpctl doctor` lists the members that are down."
             );
         var target = Path.GetFullPath(
-            output ?? $"cpctl-{CompactTimeFormatter.Seconds(services.Time.GetUtcNow())}{BundleMetadata.ExtensionOf(!plaintext, Compress)}"
+            output ?? $"cpctl-{CompactTime.Seconds(services.Time.GetUtcNow())}{BundleMetadata.ExtensionOf(!plaintext, Compress)}"
         );
         if (Path.Exists(target))
         {
@@ -77,7 +77,7 @@ public sealed class BackupCreateCommand(NodeCommandDependencies services, TextWr
 
         await SayAsync(
             $"{(dryRun ? "would take" : "taking")} the data of {source.Info.Display} "
-                + $"({Role(view, source)}, {MegabyteFormatter.Of(source.Status!.DbSize)} MB) into {target}, {Openers(readers)}"
+                + $"({Role(view, source)}, {Megabytes.Of(source.Status!.DbSize)} MB) into {target}, {Openers(readers)}"
         );
         foreach (var setting in kubeadm?.LeftOut ?? [])
             await SayAsync($"a restore by cpctl leaves out {setting}");
@@ -134,7 +134,7 @@ public sealed class BackupCreateCommand(NodeCommandDependencies services, TextWr
         }
     }
 
-    private static string Role(EtcdClusterView view, ObservedMember member) =>
+    private static string Role(ClusterView view, ObservedMember member) =>
         !view.IsLinearizable ? "a surviving member: there is NO QUORUM"
         : member.Id == view.Leader?.Id ? "the leader"
         : "a follower";
@@ -142,5 +142,5 @@ public sealed class BackupCreateCommand(NodeCommandDependencies services, TextWr
     private static string Openers(IReadOnlyList<AgeRecipient> readers) =>
         readers.Count == 0 ? "UNENCRYPTED" : $"for {string.Join(", ", readers)}";
 
-    private Task SayAsync(EscapedTerminalLine text) => progress.WriteLineAsync(text.ToString());
+    private Task SayAsync(TerminalLine text) => progress.WriteLineAsync(text.ToString());
 }

@@ -18,7 +18,7 @@ internal static class BackupRecipientResolver
     /// </summary>
     /// <returns>The recipients, which may be none, and a phrase that says where they come from.</returns>
     public static async Task<(IReadOnlyList<string> Recipients, string Source)> ReadAsync(
-        NodeCommandDependencies services,
+        NodeServices services,
         Func<KubernetesClient> connect,
         CancellationToken cancellationToken
     )
@@ -45,7 +45,7 @@ internal static class BackupRecipientResolver
     }
 
     private static async Task<ControlPlane?> AskAsync(
-        NodeCommandDependencies services,
+        NodeServices services,
         Func<KubernetesClient> connect,
         CancellationToken cancellationToken
     )

@@ -13,18 +13,18 @@ using Cpctl.StaticPods.RevisionStorage;
 namespace Cpctl.Recovery.Creation;
 
 /// <summary>The content of a bundle other than the etcd snapshot.</summary>
-internal sealed record BundleContent(BundleClusterIdentity Cluster, ClusterKeySet Signers, IReadOnlyList<BundleInputFile> Parts)
+internal sealed record BundleContent(BundleClusterIdentity Cluster, SignerSet Signers, IReadOnlyList<BundleInputFile> Parts)
 {
     /// <summary>Details of the kubeadm cluster; null if the bundle is from a cluster that cpctl manages.</summary>
     public KubeadmBackupMetadata? Kubeadm { get; init; }
 
     /// <summary>Collects the cluster's keys and the static pod revision from a control-plane node that cpctl manages.</summary>
     /// <exception cref="CpctlException">Exit code 2: the node's identity and keys do not belong together.</exception>
-    public static BundleContent OfOwnNode(NodePaths paths, EtcdClusterView view)
+    public static BundleContent OfOwnNode(NodePaths paths, ClusterView view)
     {
         if (
             NodeIdentity.TryLoad(paths) is not { } identity
-            || ClusterKeySet.TryLoad(paths) is not { } signers
+            || SignerSet.TryLoad(paths) is not { } signers
             || identity.ClusterId != signers.ClusterId
         )
         {
@@ -39,7 +39,7 @@ internal sealed record BundleContent(BundleClusterIdentity Cluster, ClusterKeySe
         var (revision, epoch) = (AppliedRevisionReader.Of(paths), MemberIdentity.TryLoad(paths.MembershipFile)?.Epoch);
         var settings = SettingsOf(paths, revision);
         return new(
-            new(identity.ClusterId, identity.Endpoint, EtcdIdFormatter.ToText(view.ClusterId), identity.Name, revision, epoch)
+            new(identity.ClusterId, identity.Endpoint, MemberId.ToText(view.ClusterId), identity.Name, revision, epoch)
             {
                 Kubernetes = settings?.Version,
                 TrialVersion = settings?.TrialVersion(),
@@ -60,7 +60,7 @@ internal sealed record BundleContent(BundleClusterIdentity Cluster, ClusterKeySe
     {
         try
         {
-            return revision is { } number && new RevisionsOnDisk(paths).TryRead(number) is { } read ? AgentAppliedSettings.Of(read) : null;
+            return revision is { } number && new RevisionsOnDisk(paths).TryRead(number) is { } read ? NodeSettings.Of(read) : null;
         }
         catch (InvalidDataException)
         {

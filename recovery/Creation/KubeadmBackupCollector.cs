@@ -79,7 +79,7 @@ internal sealed class KubeadmBackupCollector
                     new JsonObject
                     {
                         ["etcd"] = new JsonObject { ["version"] = adopted.EtcdVersion },
-                        ["images"] = new JsonObject { ["etcd"] = ComponentImages.Etcd(adopted) },
+                        ["images"] = new JsonObject { ["etcd"] = Images.Etcd(adopted) },
                     }
                 );
 
@@ -89,31 +89,31 @@ internal sealed class KubeadmBackupCollector
     public BundleContent Content(
         IByteSource snapshot,
         DatabaseReport database,
-        EtcdClusterView view,
+        ClusterView view,
         string staging,
         CancellationToken cancellationToken
     )
     {
         var fields = _node.HasExternalEtcd ? WithEtcdOf(view) : _fields;
-        var problems = ClusterConfigFileLoader.ForeignClusterProblems(fields);
-        var spec = problems.Count == 0 ? ClusterConfigFileLoader.ForeignCluster(fields, BundleLayout.ControlPlane).Spec : null;
+        var problems = ConfigFile.ForeignClusterProblems(fields);
+        var spec = problems.Count == 0 ? ConfigFile.ForeignCluster(fields, BundleLayout.ControlPlane).Spec : null;
         var prefix = _node.ApiServer!.Flag("etcd-prefix") ?? EtcdPrefix.Default;
 
         // Ignore the kubeadm-config ConfigMap, because the static pod manifests take precedence where the two differ.
-        var facts = ExternalClusterSnapshotContent.Read(snapshot, prefix, _encryption.Keys, cancellationToken) with { Kubeadm = null };
+        var facts = ForeignSnapshotContent.Read(snapshot, prefix, _encryption.Keys, cancellationToken) with { Kubeadm = null };
         Obstacles = spec is null
             ? [.. problems.Select(problem => problem.ToString())]
-            : ExternalClusterConfigValidator.Problems(facts, database.WrittenFor, spec, "the node's manifests", _encryptionFile);
+            : ForeignConfigurationCheck.Problems(facts, database.WrittenFor, spec, "the node's manifests", _encryptionFile);
 
         var endpoint = $"{_endpoint?.Host}:{_endpoint?.Port}";
         var settings = spec is null ? new PkiSettings { Endpoint = endpoint } : PkiSettings.From(spec, endpoint);
         var signers = _pki.ToSigners(facts.SecretKeys, settings, _time);
         return new BundleContent(
-            new BundleClusterIdentity(signers.ClusterId, endpoint, EtcdIdFormatter.ToText(view.ClusterId), _node.Name, Revision: null),
+            new BundleClusterIdentity(signers.ClusterId, endpoint, MemberId.ToText(view.ClusterId), _node.Name, Revision: null),
             signers,
             [
                 Staged(BundleLayout.Signers, signers.ToJson()),
-                Staged(BundleLayout.ControlPlane, Encoding.UTF8.GetBytes(YamlJsonConverter.Write(ClusterConfigReader.Document(fields)))),
+                Staged(BundleLayout.ControlPlane, Encoding.UTF8.GetBytes(Yaml.Write(ClusterConfigReader.Document(fields)))),
                 .. _encryptionFile is null ? [] : new[] { new BundleInputFile(BundleLayout.EncryptionConfig, _encryptionFile) },
                 .. Originals().Select(file => new BundleInputFile(BundleLayout.Kubeadm + _node.Paths.OnNode(file).TrimStart('/'), file)),
             ]
@@ -166,11 +166,11 @@ internal sealed class KubeadmBackupCollector
     /// <summary>
     /// Returns the spec's fields with the external etcd members' highest version added, unless that makes the spec invalid.
     /// </summary>
-    private JsonObject WithEtcdOf(EtcdClusterView view)
+    private JsonObject WithEtcdOf(ClusterView view)
     {
         var version = view.Members.Select(member => ReleaseVersion.TryParse(member.Status?.Version)).Max();
         var fields = SpecPatch.Merge(_derived.Fields, new JsonObject { ["etcd"] = new JsonObject { ["version"] = $"{version}-0" } });
-        return ClusterConfigFileLoader.ForeignClusterProblems(fields).Count == 0 ? fields : _derived.Fields;
+        return ConfigFile.ForeignClusterProblems(fields).Count == 0 ? fields : _derived.Fields;
     }
 
     private static CpctlException Refusal(string why) =>

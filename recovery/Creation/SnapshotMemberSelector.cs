@@ -17,7 +17,7 @@ internal static class SnapshotMemberSelector
     /// </summary>
     /// <param name="near">The name of the nearest member, which is preferred over other followers.</param>
     /// <returns>Null when no voter answers.</returns>
-    public static ObservedMember? Choose(EtcdClusterView view, string? near = null) =>
+    public static ObservedMember? Choose(ClusterView view, string? near = null) =>
         view
             .Voters.Where(member => member.Status is not null && member.Info.ClientUrl is not null)
             .OrderByDescending(member => member.IsHealthy)

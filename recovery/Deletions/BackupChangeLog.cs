@@ -38,7 +38,7 @@ public sealed class BackupChangeLog(BackupOpenDependencies access, Action<string
         if (!location.Past.Spans.Any())
             throw NoChanges(source.Location);
 
-        var kinds = new List<ResourceKindNames>();
+        var kinds = new List<KindNames>();
         foreach (var candidates in location.Past.BundlesBetween(from, until))
         {
             var (baseBackup, bundle, chain) = await OpenAnyAsync(location, candidates, cancellationToken);
@@ -142,6 +142,6 @@ public sealed record ChangeFilter(IReadOnlyList<string> Namespaces, IReadOnlyLis
         && (Types.Count == 0 ? !IsHeartbeat(change) : Types.Any(text => history.IsCalled(change.Type, text)));
 
     private static bool IsHeartbeat(ObjectChange change) =>
-        change.Type == ParsedRegistryKey.Other
+        change.Type == ResourceKey.Other
         || change is { Change: ObjectChange.Changed, Type: "leases" or "controlplanes.cpctl.dev" or "controlplanenodes.cpctl.dev" };
 }

@@ -74,7 +74,7 @@ public sealed class DeletionFinder(BackupOpenDependencies access, BackupSource s
                 best = (found[0], part);
 
             // Stop at the first match, unless the deletion began before this bundle: its start must then be found in an older bundle.
-            if (best is not null && found is not [{ Origin.Start: DeletionStartPosition.Earlier }])
+            if (best is not null && found is not [{ Origin.Start: DeletionStart.Earlier }])
                 break;
         }
 
@@ -110,7 +110,7 @@ public sealed class DeletionFinder(BackupOpenDependencies access, BackupSource s
             ExitCode.BadInput,
             $"{kind} {name} is ambiguous",
             $"{found.Count} deleted objects have that name",
-            $"Run one of: {NameListFormatter.Of(found.Select(one => $"`{one.Command}`"))}."
+            $"Run one of: {NameList.Of(found.Select(one => $"`{one.Command}`"))}."
         );
 
     private CpctlException NotDeleted(string what, bool exists, DateTimeOffset end, string hint) =>
@@ -135,7 +135,7 @@ public sealed class DeletionFinder(BackupOpenDependencies access, BackupSource s
         }
 
         // Wait for the continuous backup to catch up, unless a workstation sent the file keys: it waited before choosing the files.
-        if (AgeKeyReader.ReadAny(source.Identities) is not [ExportedBackupFileKeys])
+        if (AgeKeyReader.ReadAny(source.Identities) is not [FileKeyIdentity])
         {
             note(ContinuousBackupCatchUpWaiter.Progress);
             await ContinuousBackupCatchUpWaiter.RunAsync(access, source.Location, cancellationToken);

@@ -12,7 +12,7 @@ internal static class DeletionListBuilder
     private static readonly string[] Routine =
     [
         .. "events leases endpoints endpointslices ipaddresses masterleases certificatesigningrequests volumeattachments".Split(' '),
-        ParsedRegistryKey.Other,
+        ResourceKey.Other,
     ];
 
     /// <summary>The kinds whose objects their owners replace all the time.</summary>
@@ -28,7 +28,7 @@ internal static class DeletionListBuilder
         var all = histories
             .Reverse()
             .SelectMany(history => history.Deletions)
-            .Where(one => one.Start == DeletionStartPosition.Seen && !(one.Time < since.Time || one.Before + 1 < since.Revision))
+            .Where(one => one.Start == DeletionStart.Seen && !(one.Time < since.Time || one.Before + 1 < since.Revision))
             .Where(one => one.Target.Metadata.Uid.Length == 0 || alive.GetValueOrDefault(one.Name) != one.Target.Metadata.Uid)
             .Where(one => kind is not null || !Routine.Contains(one.Name.Kind, StringComparer.Ordinal))
             .ToList();
@@ -40,9 +40,7 @@ internal static class DeletionListBuilder
         // Also list a cause that began before the requested period, so that the deletions it caused are grouped under it.
         var earlier = all.SelectMany(one => one.Chain.Skip(1))
             .ExceptBy(all.Select(one => one.Target.Metadata.Uid), one => one.Target.Metadata.Uid, StringComparer.Ordinal)
-            .Select(one =>
-                one.Start == DeletionStartPosition.Earlier ? one with { Time = one.Target.Metadata.DeletedAt ?? one.Time } : one
-            );
+            .Select(one => one.Start == DeletionStart.Earlier ? one with { Time = one.Target.Metadata.DeletedAt ?? one.Time } : one);
         var selected = earlier.OrderBy(one => one.Time).Concat(all).Where(Selects).ToList();
         var uids = selected.Select(one => one.Target.Metadata.Uid).ToHashSet(StringComparer.Ordinal);
         return

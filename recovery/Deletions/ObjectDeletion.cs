@@ -11,13 +11,7 @@ namespace Cpctl.Recovery.Deletions;
 /// write.</param>
 /// <param name="Time">When the deletion began; the time of <paramref name="Before"/> if the backup lacks that write.</param>
 /// <param name="Cause">The deletion of the namespace, CRD or owner that cascaded to this object.</param>
-internal sealed record ObjectDeletion(
-    TrackedObject Target,
-    long Before,
-    DateTimeOffset Time,
-    DeletionStartPosition Start,
-    ObjectDeletion? Cause
-)
+internal sealed record ObjectDeletion(TrackedObject Target, long Before, DateTimeOffset Time, DeletionStart Start, ObjectDeletion? Cause)
 {
     public ObjectName Name => Target.Name;
 
@@ -30,7 +24,7 @@ internal sealed record ObjectDeletion(
     public ObjectDeletion Origin => Chain.TakeWhile(one => Target.Created <= one.Before).LastOrDefault() ?? this;
 
     public string Command =>
-        $"cpctl undelete {(ResourceKindNames.OfStored(Name.Kind) is { IsBuiltIn: true } kind ? kind.Plural : Name.Kind)} {Name.Name}"
+        $"cpctl undelete {(KindNames.OfStored(Name.Kind) is { IsBuiltIn: true } kind ? kind.Plural : Name.Kind)} {Name.Name}"
         + (Name.Namespace is null ? "" : $" -n {Name.Namespace}");
 
     /// <summary>Describes the deletion for the first line of the restore plan.</summary>
@@ -39,10 +33,8 @@ internal sealed record ObjectDeletion(
         var (origin, time) = (Origin, $"{Rfc3339.Seconds(Origin.Time)}, {InPlacePlanText.Age(now - Origin.Time)} ago");
         return origin.Start switch
         {
-            DeletionStartPosition.Later =>
-                $"The deletion of {Name} is not among the stored changes. The newest backup that has it is of {time}.",
-            DeletionStartPosition.Earlier =>
-                $"The deletion of {origin.Name} began before the backup of {time}, which lacks what was gone by then.",
+            DeletionStart.Later => $"The deletion of {Name} is not among the stored changes. The newest backup that has it is of {time}.",
+            DeletionStart.Earlier => $"The deletion of {origin.Name} began before the backup of {time}, which lacks what was gone by then.",
             _ when origin.Name == Name => $"{Name} was deleted at {time}.",
             _ => $"{Name} was deleted with {origin.Name} at {time}. `{origin.Command}` restores all of that.",
         };
@@ -50,7 +42,7 @@ internal sealed record ObjectDeletion(
 }
 
 /// <summary>Whether a deletion began within, before or after the period that one bundle and its segments cover.</summary>
-internal enum DeletionStartPosition
+internal enum DeletionStart
 {
     Seen,
     Earlier,

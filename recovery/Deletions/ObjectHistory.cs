@@ -15,7 +15,7 @@ namespace Cpctl.Recovery.Deletions;
 
 /// <summary>Tracks a backup bundle's objects through later etcd changes, and records when and why each deletion began. Pure.</summary>
 /// <param name="signers">The cluster's keys. The list grows while segments are read.</param>
-internal sealed class ObjectHistory(IReadOnlyList<ClusterKeySet> signers)
+internal sealed class ObjectHistory(IReadOnlyList<SignerSet> signers)
 {
     private readonly Dictionary<ObjectName, (TrackedObject Target, ObjectDeletion? Deletion)> _objects = [];
     private readonly Dictionary<string, ObjectDeletion> _byUid = new(StringComparer.Ordinal);
@@ -25,7 +25,7 @@ internal sealed class ObjectHistory(IReadOnlyList<ClusterKeySet> signers)
     public List<ObjectDeletion> Deletions { get; } = [];
 
     /// <summary>The names of every kind for which an object or a CRD was seen, by the resource name that etcd's keys use.</summary>
-    public Dictionary<string, ResourceKindNames> Kinds { get; } = new(StringComparer.Ordinal);
+    public Dictionary<string, KindNames> Kinds { get; } = new(StringComparer.Ordinal);
 
     /// <summary>The objects that exist after the last change, and are not being deleted.</summary>
     public IEnumerable<TrackedObject> Alive => _objects.Values.Where(one => one.Deletion is null).Select(one => one.Target);
@@ -40,7 +40,7 @@ internal sealed class ObjectHistory(IReadOnlyList<ClusterKeySet> signers)
         var target = new TrackedObject(name, Read(name.Kind, key, value), 0);
         _objects[name] = (
             target,
-            target.Metadata.DeletedAt is null ? null : Record(new(target, revision, time, DeletionStartPosition.Earlier, null))
+            target.Metadata.DeletedAt is null ? null : Record(new(target, revision, time, DeletionStart.Earlier, null))
         );
     }
 
@@ -57,9 +57,7 @@ internal sealed class ObjectHistory(IReadOnlyList<ClusterKeySet> signers)
         // Prefer a clearly earlier deletionTimestamp, because a backup that is catching up receives changes late. Otherwise use the time of
         // receipt: a deletionTimestamp has only whole seconds, and a pod's lies in the future.
         var time = target.Metadata.DeletedAt is { } marked && marked.AddSeconds(2) < change.Seen ? marked : change.Seen;
-        var deletion = begins
-            ? Record(new(target, change.Revision - 1, time, DeletionStartPosition.Seen, CauseOf(target)))
-            : entry.Deletion;
+        var deletion = begins ? Record(new(target, change.Revision - 1, time, DeletionStart.Seen, CauseOf(target))) : entry.Deletion;
         if (!change.IsDeletion)
             _objects[name] = (target, deletion);
 
@@ -74,9 +72,9 @@ internal sealed class ObjectHistory(IReadOnlyList<ClusterKeySet> signers)
     public bool IsCalled(string type, string text) => type == text || Kinds.GetValueOrDefault(type)?.Include(text) == true;
 
     /// <exception cref="CpctlException">Exit code 2: neither Kubernetes nor the backup has a kind of that name.</exception>
-    public static void RequireKnown(string text, IEnumerable<ResourceKindNames> stored)
+    public static void RequireKnown(string text, IEnumerable<KindNames> stored)
     {
-        List<ResourceKindNames> known = [.. ResourceKindNames.BuiltIn, .. stored];
+        List<KindNames> known = [.. KindNames.BuiltIn, .. stored];
         if (Array.Find(text.Split(','), one => !known.Exists(kind => kind.Stored == one || kind.Include(one))) is not { } unknown)
             return;
 
@@ -98,7 +96,7 @@ internal sealed class ObjectHistory(IReadOnlyList<ClusterKeySet> signers)
         [
             .. Alive
                 .Where(one => live.TryGetValue(one.Name, out var uid) && (uid is null || one.Metadata.Uid.Length > 0))
-                .Select(one => new ObjectDeletion(one, revision, time, DeletionStartPosition.Later, CauseOf(one)))
+                .Select(one => new ObjectDeletion(one, revision, time, DeletionStart.Later, CauseOf(one)))
                 .Concat(Enumerable.Reverse(Deletions))
                 .Where(one => live.TryGetValue(one.Name, out var uid) && uid != one.Target.Metadata.Uid)
                 .DistinctBy(one => one.Name),
@@ -106,12 +104,8 @@ internal sealed class ObjectHistory(IReadOnlyList<ClusterKeySet> signers)
 
     private static ObjectName NameOf(ReadOnlySpan<byte> key)
     {
-        var (resource, text) = (ParsedRegistryKey.Parse(key), Encoding.UTF8.GetString(key));
-        return new(
-            resource.Type,
-            resource.Namespace,
-            resource.Type == ParsedRegistryKey.Other ? text : text[(text.LastIndexOf('/') + 1)..]
-        );
+        var (resource, text) = (ResourceKey.Parse(key), Encoding.UTF8.GetString(key));
+        return new(resource.Type, resource.Namespace, resource.Type == ResourceKey.Other ? text : text[(text.LastIndexOf('/') + 1)..]);
     }
 
     private ObjectDeletion Record(ObjectDeletion deletion)
@@ -145,11 +139,11 @@ internal sealed class ObjectHistory(IReadOnlyList<ClusterKeySet> signers)
             _keys = (signers.Count, new([.. signers.SelectMany(set => set.Encryption.All)]));
         var plain = EncryptionPrefix.Of(value) is { } prefix ? _keys.Decryptor.Open(prefix, key, value).Content.AsSpan() : value;
         if (!Kinds.ContainsKey(type))
-            Kinds[type] = ResourceKindNames.OfStored(type);
+            Kinds[type] = KindNames.OfStored(type);
         if (type == ObjectKind.Definitions && ObjectDeletionMetadata.JsonField(plain, "spec")?["names"] is { } names)
         {
             var defined = NameOf(key).Name;
-            Kinds[defined] = ResourceKindNames.OfStored(defined) with
+            Kinds[defined] = KindNames.OfStored(defined) with
             {
                 Others = [$"{names["kind"]}", $"{names["singular"]}", .. ObjectJson.Texts(names["shortNames"])],
             };

@@ -69,7 +69,7 @@ public sealed class BundleStore(IBackupDestination destination) : IDisposable
         string name,
         BundleManifest manifest,
         bool encrypted,
-        ClusterKeySet signers,
+        SignerSet signers,
         TimeProvider time,
         CancellationToken cancellationToken,
         Action<ReadOnlySpan<byte>>? watch = null,

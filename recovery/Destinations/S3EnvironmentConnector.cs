@@ -104,9 +104,7 @@ internal static partial class S3EnvironmentConnector
         try
         {
             var pem = File.ReadAllText(file);
-            return PemCertificateValidator.AreIn(pem)
-                ? pem
-                : throw Unusable(AuthoritiesFile, "it contains no readable certificate", Remedy);
+            return PemCertificates.AreIn(pem) ? pem : throw Unusable(AuthoritiesFile, "it contains no readable certificate", Remedy);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

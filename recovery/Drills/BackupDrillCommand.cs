@@ -19,7 +19,7 @@ namespace Cpctl.Recovery.Drills;
 /// <param name="progress">Receives progress messages.</param>
 public sealed class BackupDrillCommand(BackupOpenDependencies access, TextWriter results, TextWriter progress)
 {
-    private readonly NodeCommandDependencies _services = access.Services;
+    private readonly NodeServices _services = access.Services;
 
     /// <param name="cancellationToken">Cancellation leaves nothing behind.</param>
     /// <exception cref="CpctlException">
@@ -38,7 +38,7 @@ public sealed class BackupDrillCommand(BackupOpenDependencies access, TextWriter
             : await BackupFileOpener.OpenAsync(local.Path, source.Identities, cancellationToken, source.Location);
         var (backup, database) = (source.Location, bundle.Report.Snapshot!.Database);
         var content = bundle.Moment?.Derivation ?? $"revision {database.Revision}, {database.Keys} keys, hash {database.HashText ?? "-"}";
-        await results.WriteLineAsync(EscapedTerminalLine.Of($"{backup} is good: {content}"));
+        await results.WriteLineAsync(TerminalLine.Of($"{backup} is good: {content}"));
         using var cri = new CriClient(
             (kubeadm is null ? _services.Paths : _services.Paths.WithRuntime(kubeadm.RuntimeSocket)).RuntimeSocket,
             _services.Time
@@ -74,13 +74,13 @@ public sealed class BackupDrillCommand(BackupOpenDependencies access, TextWriter
     private async Task WriteAsync(DrillReport report, bool isOfKubeadm, TimeSpan took)
     {
         await results.WriteLineAsync(
-            EscapedTerminalLine.Of(
+            TerminalLine.Of(
                 $"  restored: etcd serves {report.Keys} keys, hash {report.Hash}, "
                     + $"as computed from the bundle ({report.LeasedKeys} more were removed with their leases)"
             )
         );
         await results.WriteLineAsync(
-            EscapedTerminalLine.Of(
+            TerminalLine.Of(
                 $"  served: an API server gives {(isOfKubeadm ? "" : "ControlPlane/cluster and ")}"
                     + $"{report.ReadSecrets} of {report.Secrets} Secrets; "
                     + $"{report.EncryptedSecrets} are encrypted in etcd ({took.TotalSeconds:0} s)"
@@ -103,12 +103,12 @@ public sealed class BackupDrillCommand(BackupOpenDependencies access, TextWriter
             await progress.WriteLineAsync(
                 name is null
                     ? "the cluster has no EtcdBackup for this bundle: the result is not recorded"
-                    : EscapedTerminalLine.Of($"noted in EtcdBackup {name}")
+                    : TerminalLine.Of($"noted in EtcdBackup {name}")
             );
         }
         catch (CpctlException e)
         {
-            await progress.WriteLineAsync(EscapedTerminalLine.Of($"the result could not be recorded in the cluster: {e.Why}"));
+            await progress.WriteLineAsync(TerminalLine.Of($"the result could not be recorded in the cluster: {e.Why}"));
         }
     }
 }

@@ -25,14 +25,14 @@ namespace Cpctl.Recovery.Drills;
 internal sealed class Drill(
     NodePaths paths,
     (string Name, string Ip) node,
-    ICriClient cri,
+    ICri cri,
     TimeProvider time,
     ILogger logger,
     DrillPurpose use = DrillPurpose.Test
 )
 {
     private readonly DrillFiles _files = new(paths, use);
-    private readonly DrillPodRunner _pods = new(paths, new DrillFiles(paths, use), cri, time);
+    private readonly DrillPods _pods = new(paths, new DrillFiles(paths, use), cri, time);
 
     private string Noun => use == DrillPurpose.Rehearsal ? "rehearsal" : "drill";
 

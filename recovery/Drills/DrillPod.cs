@@ -24,7 +24,7 @@ internal sealed record DrillPod(string Name, string Container, (string OnNode, s
     /// <exception cref="InvalidDataException">The manifest does not run the program.</exception>
     public string Manifest(string manifest, string program, IReadOnlyCollection<string> kept, IEnumerable<string> own)
     {
-        var container = YamlJsonConverter.Read(manifest)?["spec"]?["containers"]?[0];
+        var container = Yaml.Read(manifest)?["spec"]?["containers"]?[0];
         var command = Strings(container?["command"]);
         var start = command.LastIndexOf(program);
         if (start < 0)
@@ -42,11 +42,11 @@ internal sealed record DrillPod(string Name, string Container, (string OnNode, s
         }.Manifest();
         if (User?.Live.Hosts is not { Count: > 0 } hosts)
             return text;
-        var pod = YamlJsonConverter.Read(text)!;
+        var pod = Yaml.Read(text)!;
         pod["spec"]!["hostAliases"] = new JsonArray([
             .. hosts.Select(host => new JsonObject { ["ip"] = host.Value, ["hostnames"] = new JsonArray((JsonNode)host.Key) }),
         ]);
-        return YamlJsonConverter.Write(pod);
+        return Yaml.Write(pod);
     }
 
     private static List<string> Strings(JsonNode? array) => [.. (array?.AsArray() ?? []).Select(value => (string)value!)];

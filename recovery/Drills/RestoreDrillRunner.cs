@@ -28,7 +28,7 @@ internal sealed class RestoreDrillRunner(
     string token,
     DrillPorts ports,
     DrillFiles files,
-    DrillPodRunner pods,
+    DrillPods pods,
     string address,
     TimeProvider time,
     ILogger logger
@@ -136,7 +136,7 @@ internal sealed class RestoreDrillRunner(
     private DrillExpectedData Build(CancellationToken cancellationToken)
     {
         var expected = DrillExpectedData.Read(bundle, cancellationToken);
-        NodeCredentialWriter.EnsureControlPlane(
+        NodeCredentials.EnsureControlPlane(
             bundle.Signers,
             PkiSettings.From(expected.ControlPlane.Spec, Identity.Endpoint),
             Identity,
@@ -147,11 +147,11 @@ internal sealed class RestoreDrillRunner(
         // For a kubeadm bundle, use its full EncryptionConfiguration: resources other than Secrets may be encrypted too.
         if (bundle.IsOfKubeadm && bundle.File(BundleLayout.EncryptionConfig) is { } keys)
             AtomicFile.Write(files.Node.EncryptionConfigFile, keys, FileModes.Secret);
-        RestoredDataDirectoryBuilder.Build(
+        RestoredDirBuilder.Build(
             bundle.Snapshot,
             files.Data,
             _etcd.Member,
-            new RevisionBumpOptions(RestoredDataDirectoryBuilder.Bump),
+            new RevisionBump(RestoredDirBuilder.Bump),
             (_, _) => RestoreKeyAction.Keep,
             cancellationToken
         );

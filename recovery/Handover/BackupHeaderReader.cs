@@ -62,7 +62,7 @@ public static class BackupHeaderReader
         bundles.RemoveAll(bundle => only is not null && bundle.Name != only);
         var histories = only is null
             ? await SegmentStore.HistoriesAsync(store, Guid.Empty, cancellationToken)
-            : bundles.Select(bundle => EtcdClusterIncarnation.Of(bundle.Record!)).OfType<EtcdClusterIncarnation>();
+            : bundles.Select(bundle => EtcdLineage.Of(bundle.Record!)).OfType<EtcdLineage>();
         var listing = new BackupListing(bundles, []);
         foreach (var history in histories)
             listing.Folders[history.Folder] = await store.Folder(history.Folder).ListAsync(cancellationToken);

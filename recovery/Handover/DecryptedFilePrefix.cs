@@ -59,7 +59,7 @@ internal sealed record DecryptedFilePrefix((string Stanza, byte[] Bytes)? Key, b
         try
         {
             using var content = new DecompressionStream(new MemoryStream(Plain), checkEndOfStream: false);
-            var start = new byte[SeekableZstdReader.FrameBytes];
+            var start = new byte[SeekableZstd.FrameBytes];
             return start[..content.ReadAtLeast(start, start.Length, throwOnEndOfStream: false)];
         }
         catch (ZstdException e)

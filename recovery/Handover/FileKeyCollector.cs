@@ -23,7 +23,7 @@ internal sealed class FileKeyCollector(
     /// <summary>The most bytes that one query requests when it fetches the first bytes of many backup segments.</summary>
     private const long BatchBytes = 16 << 20;
 
-    public ExportedBackupFileKeys Identity { get; } = ExportedBackupFileKeys.CreateEmpty();
+    public FileKeyIdentity Identity { get; } = FileKeyIdentity.CreateEmpty();
 
     /// <summary>Parses a point in time, such as "10m ago", and records the result, so that the node uses the same value.</summary>
     /// <exception cref="CpctlException">Exit code 2: the text is not a point in time.</exception>
@@ -59,7 +59,7 @@ internal sealed class FileKeyCollector(
         [
             .. from bundle in listing.Bundles
             where bundle.IsVerified
-            group bundle.Record! by EtcdClusterIncarnation.Of(bundle.Record!) into records
+            group bundle.Record! by EtcdLineage.Of(bundle.Record!) into records
             let chains = folders.GetValueOrDefault(records.Key?.Folder ?? "") ?? new SegmentChains([])
             from stored in records
             select new BaseBackup(stored, chains),

@@ -66,11 +66,7 @@ internal static class InPlaceControlPlaneMerger
         var stored = Parse(present);
         stored["spec"] = Spec(stored, Parse(backup));
         versions?.ApplyTo(stored);
-        return ControlPlaneSpecValidator.Check(
-            EffectiveSpec.Of(stored.Deserialize(ApiJson.Default.ControlPlane)!).Spec,
-            running: [],
-            kubelets: []
-        );
+        return SpecRules.Check(EffectiveSpec.Of(stored.Deserialize(ApiJson.Default.ControlPlane)!).Spec, running: [], kubelets: []);
     }
 
     private static string? EndpointOf(JsonObject stored) =>

@@ -17,7 +17,7 @@ namespace Cpctl.Recovery.InPlace;
 /// The phases of an in-place restore: build the new data beside the old, shrink the old etcd to this member and stop it, start the new etcd
 /// here, and wait for the other nodes to join. Rerunning resumes after an interruption at any point.
 /// </summary>
-internal sealed class InPlacePhaseSequence(NodeCommandDependencies services, ICriClient cri, NodeEtcdAccess etcd, NodeIdentity node)
+internal sealed class InPlacePhaseSequence(NodeServices services, ICri cri, NodeEtcdAccess etcd, NodeIdentity node)
 {
     /// <returns>The message for the user.</returns>
     public async Task<string> RunAsync(
@@ -47,7 +47,7 @@ internal sealed class InPlacePhaseSequence(NodeCommandDependencies services, ICr
         );
 
         // Delete the restored pods whose nodes were removed after the backup.
-        using var api = LocalApiServerAccess.Connect(services.Paths, services.Time);
+        using var api = LocalApi.Connect(services.Paths, services.Time);
         if (await new OrphanedPodDeleter(api, services.Time).DeleteAfterRestoreAsync(node.Name, cancellationToken) is { } warning)
             progress.Warn(warning);
         await phases.RunAsync([rejoin, new RecoveryCleanupPhase(recovery)], cancellationToken);
@@ -60,7 +60,7 @@ internal sealed class InPlacePhaseSequence(NodeCommandDependencies services, ICr
             .Entries.LastOrDefault(entry => entry is { Phase: InPlacePhaseNames.Data, Step: BuildEtcdDataPhase.Step })
             ?.Detail;
         var before = journal.Entries.LastOrDefault(entry => entry is { Phase: InPlacePhaseNames.Swap, Step: "archived" })?.Detail;
-        return EscapedTerminalLine.Of(
+        return TerminalLine.Of(
             $"""
 
             The API server serves the objects of the backup.{(
@@ -72,8 +72,7 @@ internal sealed class InPlacePhaseSequence(NodeCommandDependencies services, ICr
             {(
                 missing.Count == 0
                     ? "Every control-plane node is a member of etcd again."
-                    : $"Not yet a member of etcd again: {string.Join(", ", missing)}. "
-                        + "They join when they are up; `cpctl etcd members` shows them."
+                    : $"Not yet a member of etcd again: {string.Join(", ", missing)}. They join when they are up; `cpctl etcd members` shows them."
             )}
 
             """

@@ -9,16 +9,10 @@ namespace Cpctl.Recovery.InPlace;
 /// <summary>Formats the plan of <c>cpctl restore --in-place</c> for the user.</summary>
 internal static class InPlacePlanText
 {
-    public static string Of(
-        OpenedBackup backup,
-        string node,
-        InPlaceRestoreObservations situation,
-        InPlaceRestorePlan plan,
-        DateTimeOffset now
-    )
+    public static string Of(OpenedBackup backup, string node, InPlaceObservations situation, InPlacePlan plan, DateTimeOffset now)
     {
         var made = backup.Bundle;
-        return EscapedTerminalLine.Of(
+        return TerminalLine.Of(
             $"""
             restore --in-place would return this cluster to
             {backup.Display}:{RestorePlanText.PointInTimeOf(backup)}
@@ -27,7 +21,7 @@ internal static class InPlacePlanText
                 now - made.Time
             )} since: revision {situation.Revision} now, {made.Revision} in the backup
               etcd        epoch {plan.Epoch}; the revision goes up to {plan.Above
-                + RestoredDataDirectoryBuilder.Bump}, and earlier revisions count as compacted: clients that watch list again
+                + RestoredDirBuilder.Bump}, and earlier revisions count as compacted: clients that watch list again
               stays       nodes and their pools, certificates and keys, revisions of the control plane, join tokens, EtcdBackups{StayingVersions(situation, plan)}
                           Secrets of cpctl-system, pauses, and the settings of backups, updates, registries, authentication and encryption
               goes back   every other object, and the other settings of the control plane; changed settings are rolled out
@@ -53,7 +47,7 @@ internal static class InPlacePlanText
             : "etcd did not answer in time, so the backup was not compared with the cluster. Deleted role bindings, service accounts and "
                 + "Secrets come back, and Jobs and CronJobs may run again.";
 
-    private static string StayingVersions(InPlaceRestoreObservations situation, InPlaceRestorePlan plan) =>
+    private static string StayingVersions(InPlaceObservations situation, InPlacePlan plan) =>
         plan.Versions is not null
             ? ""
             : $", Kubernetes {situation.Version}{(plan.OtherVersion is { } other ? $" (the backup has {other})" : "")}, "

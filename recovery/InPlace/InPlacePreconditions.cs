@@ -15,7 +15,7 @@ internal static class InPlacePreconditions
     public const long StateNeeded = 64L << 20;
 
     /// <returns>Null if the restore may proceed.</returns>
-    public static CpctlException? Objection(InPlaceRestoreObservations situation) =>
+    public static CpctlException? Objection(InPlaceObservations situation) =>
         OtherCluster(situation)
         ?? Rotating(situation)
         ?? LostKeys(situation)
@@ -25,7 +25,7 @@ internal static class InPlacePreconditions
         ?? NoRoom(situation)
         ?? NoRoomForState(situation);
 
-    private static CpctlException? OtherCluster(InPlaceRestoreObservations situation) =>
+    private static CpctlException? OtherCluster(InPlaceObservations situation) =>
         situation.Manifest.Cluster.Id == situation.ClusterId
             ? null
             : Refused(
@@ -34,7 +34,7 @@ internal static class InPlacePreconditions
                 "Use a bundle of this cluster; `cpctl backup list` lists them."
             );
 
-    private static CpctlException? Rotating(InPlaceRestoreObservations situation) =>
+    private static CpctlException? Rotating(InPlaceObservations situation) =>
         situation.Signers.Encryption is { Next: null, Retired: [] }
             ? null
             : Refused(
@@ -43,7 +43,7 @@ internal static class InPlacePreconditions
                 "Wait until the rotation is complete (`cpctl status` shows it), then run the same command again."
             );
 
-    private static CpctlException? LostKeys(InPlaceRestoreObservations situation)
+    private static CpctlException? LostKeys(InPlaceObservations situation)
     {
         if (situation.Content.Unreadable > 0)
         {
@@ -78,7 +78,7 @@ internal static class InPlacePreconditions
     /// Refuses a backup from a newer minor version of etcd or Kubernetes than the cluster runs. An in-place restore keeps the running
     /// versions, which may not understand the newer data.
     /// </summary>
-    private static CpctlException? Newer(InPlaceRestoreObservations situation)
+    private static CpctlException? Newer(InPlaceObservations situation)
     {
         const string remedy = "First upgrade to the version of the backup.";
         const string what = "the backup is from a newer";
@@ -89,7 +89,7 @@ internal static class InPlacePreconditions
             : null;
     }
 
-    private static CpctlException? NotHere(InPlaceRestoreObservations situation) =>
+    private static CpctlException? NotHere(InPlaceObservations situation) =>
         situation.IsVoter
             ? null
             : Refused(
@@ -98,7 +98,7 @@ internal static class InPlacePreconditions
                 "Run the command on a control-plane node that is a voter; `cpctl etcd members` lists them."
             );
 
-    private static CpctlException? WithoutKms(InPlaceRestoreObservations situation) =>
+    private static CpctlException? WithoutKms(InPlaceObservations situation) =>
         situation.MissingKms is { } missing
             ? Refused(
                 "the API server of this node would not get ready after the restore",
@@ -107,7 +107,7 @@ internal static class InPlacePreconditions
             )
             : null;
 
-    private static CpctlException? NoRoom(InPlaceRestoreObservations situation) =>
+    private static CpctlException? NoRoom(InPlaceObservations situation) =>
         situation.Free >= situation.Needed
             ? null
             : new CpctlException(
@@ -125,7 +125,7 @@ internal static class InPlacePreconditions
     /// The error for too little space to record the restore's progress; null if there is enough. Such a restore would stop halfway, with
     /// the API down.
     /// </summary>
-    private static CpctlException? NoRoomForState(InPlaceRestoreObservations situation) =>
+    private static CpctlException? NoRoomForState(InPlaceObservations situation) =>
         situation.StateFree >= StateNeeded
             ? null
             : new CpctlException(

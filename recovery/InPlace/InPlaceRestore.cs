@@ -20,11 +20,11 @@ namespace Cpctl.Recovery.InPlace;
 public sealed class InPlaceRestore(BackupOpenDependencies access, IUserDialog dialog)
 {
     private const string Unchanged = "Nothing was changed.";
-    private readonly NodeCommandDependencies _services = access.Services;
+    private readonly NodeServices _services = access.Services;
 
     /// <returns>The message for the user.</returns>
     /// <exception cref="CpctlException">Exit code 1: a phase failed; 2: bad input; 3: refused; 4: the store does not answer.</exception>
-    public async Task<string> RunAsync(InPlaceRestoreArguments arguments, CancellationToken cancellationToken)
+    public async Task<string> RunAsync(InPlaceArguments arguments, CancellationToken cancellationToken)
     {
         using var etcd = NodeEtcdAccess.Open(_services);
         var node = NodeIdentity.TryLoad(_services.Paths)!;
@@ -43,11 +43,7 @@ public sealed class InPlaceRestore(BackupOpenDependencies access, IUserDialog di
         if (arguments.Abort)
             return await AbortAsync(record, node, cancellationToken);
         if (
-            RecoveryAbortMarkerFile.Objection(
-                new QuorumRecoveryFiles(_services.Paths),
-                "the restore in place",
-                "cpctl restore --in-place --abort"
-            ) is
+            AbortMarker.Objection(new RecoveryFiles(_services.Paths), "the restore in place", "cpctl restore --in-place --abort") is
             { } givenUp
         )
         {
@@ -71,7 +67,7 @@ public sealed class InPlaceRestore(BackupOpenDependencies access, IUserDialog di
             var (situation, plan) = await reader.ReadAsync(backup, content, cancellationToken);
             if (InPlacePreconditions.Objection(situation) is { } objection)
                 throw objection;
-            var floor = await EtcdRevisionFloorReader.ReadAsync(
+            var floor = await RevisionFloorReader.ReadAsync(
                 access,
                 arguments.File!,
                 backup,
@@ -85,7 +81,7 @@ public sealed class InPlaceRestore(BackupOpenDependencies access, IUserDialog di
 
             // Only warn about an invalid spec: the nodes keep their current static pods, and nobody can edit a backup to fix it.
             foreach (var problem in plan.SpecProblems)
-                dialog.Warn(EscapedTerminalLine.Of($"after the restore, no setting is rolled out until you correct {problem.ToString()}"));
+                dialog.Warn(TerminalLine.Of($"after the restore, no setting is rolled out until you correct {problem.ToString()}"));
             var text = InPlacePlanText.Of(backup, node.Name, situation, plan, _services.Time.GetUtcNow());
             if (arguments.DryRun)
                 return $"{text}\n{Unchanged}\n";
@@ -128,18 +124,13 @@ public sealed class InPlaceRestore(BackupOpenDependencies access, IUserDialog di
         InPlaceRestoreObserver reader,
         NodeIdentity node,
         OpenedBackup backup,
-        InPlaceRestoreArguments arguments,
+        InPlaceArguments arguments,
         CancellationToken cancellationToken
     )
     {
         var foreign =
             backup.Bundle.Report.Manifest.Cluster.Id == node.ClusterId
-                ? BackupOriginVerifier.InPlaceObjection(
-                    backup.Bundle.Origin,
-                    reader.Signers(),
-                    arguments.AuthorityPin,
-                    arguments.AllowUnsigned
-                )
+                ? BackupOriginRule.InPlaceObjection(backup.Bundle.Origin, reader.Signers(), arguments.AuthorityPin, arguments.AllowUnsigned)
                 : null;
         return foreign is null ? reader.ContentAsync(backup, cancellationToken) : throw foreign;
     }
@@ -156,7 +147,7 @@ public sealed class InPlaceRestore(BackupOpenDependencies access, IUserDialog di
             );
 
     private string Unfinished(InPlaceRestoreRecord record) =>
-        EscapedTerminalLine.Of(
+        TerminalLine.Of(
             $"""
             It was started at {Rfc3339.Seconds(record.BegunAt)} and is not finished. Its journal is {_services.Paths.RecoveryJournal}.
             {Unchanged} To continue, run the same command without --dry-run. To abort: cpctl restore --in-place --abort

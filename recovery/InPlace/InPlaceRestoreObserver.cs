@@ -17,14 +17,14 @@ using Cpctl.Recovery.Restore.Present;
 namespace Cpctl.Recovery.InPlace;
 
 /// <summary>Reads the state of the running cluster and the backup; changes nothing.</summary>
-internal sealed class InPlaceRestoreObserver(NodeCommandDependencies services, NodeEtcdAccess etcd, NodeIdentity node)
+internal sealed class InPlaceRestoreObserver(NodeServices services, NodeEtcdAccess etcd, NodeIdentity node)
 {
     /// <summary>
     /// The disk space that an in-place restore needs beyond the new etcd data, for etcd's writes in the meantime and its WAL.
     /// </summary>
     private const long Reserve = 512L * 1024 * 1024;
 
-    /// <summary>See <see cref="InPlaceRestoreArguments.WithVersions"/>.</summary>
+    /// <summary>See <see cref="InPlaceArguments.WithVersions"/>.</summary>
     public bool WithVersions { get; init; }
 
     /// <exception cref="CpctlException">Exit code 1: this node lacks the cluster's CAs and keys.</exception>
@@ -34,7 +34,7 @@ internal sealed class InPlaceRestoreObserver(NodeCommandDependencies services, N
         );
 
     /// <exception cref="CpctlException">Exit code 3: etcd has no quorum. Exit code 1: etcd has no ControlPlane object.</exception>
-    public async Task<(InPlaceRestoreObservations Situation, InPlaceRestorePlan Plan)> ReadAsync(
+    public async Task<(InPlaceObservations Situation, InPlacePlan Plan)> ReadAsync(
         OpenedBackup backup,
         InPlaceBackupContent content,
         CancellationToken cancellationToken
@@ -69,10 +69,10 @@ internal sealed class InPlaceRestoreObserver(NodeCommandDependencies services, N
         }
     }
 
-    private async Task<(InPlaceRestoreObservations Situation, InPlaceRestorePlan Plan)> SituationAsync(
+    private async Task<(InPlaceObservations Situation, InPlacePlan Plan)> SituationAsync(
         OpenedBackup backup,
         InPlaceBackupContent content,
-        EtcdClusterView view,
+        ClusterView view,
         ObservedMember? own,
         CancellationToken cancellationToken
     )
@@ -93,7 +93,7 @@ internal sealed class InPlaceRestoreObserver(NodeCommandDependencies services, N
         if (InPlaceEndpointValidator.Objection(node.Endpoint, node.Name, nodes) is { } objection)
             throw objection;
         var revision = Math.Max(status.Revision, stored.ModRevision);
-        var situation = new InPlaceRestoreObservations
+        var situation = new InPlaceObservations
         {
             ClusterId = node.ClusterId,
             Signers = Signers(),
@@ -124,7 +124,7 @@ internal sealed class InPlaceRestoreObserver(NodeCommandDependencies services, N
             }.Max() + 1;
         return (
             situation,
-            new InPlaceRestorePlan(
+            new InPlacePlan(
                 epoch,
                 [.. nodes.Where(one => one.Spec.Role != NodeRoles.ControlPlane).Select(one => one.Metadata.Name ?? "")],
                 older?.Kubernetes ?? (situation.BackupVersion == situation.Version ? null : situation.BackupVersion),
@@ -141,8 +141,8 @@ internal sealed class InPlaceRestoreObserver(NodeCommandDependencies services, N
     }
 
     /// <exception cref="CpctlException">Exit code 1: this node has no file with the cluster's CAs and keys.</exception>
-    public ClusterKeySet Signers() =>
-        ClusterKeySet.TryLoad(services.Paths)
+    public SignerSet Signers() =>
+        SignerSet.TryLoad(services.Paths)
         ?? throw new CpctlException(
             ExitCode.Failed,
             "this node has no signers",
@@ -156,7 +156,7 @@ internal sealed class InPlaceRestoreObserver(NodeCommandDependencies services, N
 /// <param name="Workers">The names of the worker nodes.</param>
 /// <param name="OtherVersion">The backup's Kubernetes version, if it differs from the running one.</param>
 /// <param name="RevivedAccess">A warning about what the restore brings back, such as revoked permissions and finished Jobs.</param>
-internal sealed record InPlaceRestorePlan(long Epoch, IReadOnlyList<string> Workers, string? OtherVersion, string RevivedAccess)
+internal sealed record InPlacePlan(long Epoch, IReadOnlyList<string> Workers, string? OtherVersion, string RevivedAccess)
 {
     /// <summary>The highest etcd revision that the cluster is known to have reached.</summary>
     public long Above { get; init; }

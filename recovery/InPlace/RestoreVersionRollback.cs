@@ -53,8 +53,8 @@ internal sealed record RestoreVersionRollback(string Kubernetes, string Etcd)
         var images = new JsonObject { ["cpctl"] = EffectiveSpec.WithVersions(before.Spec, before.Status?.Updates?.Target).Images.Cpctl };
         foreach (var name in new[] { "etcd", "apiServer", "controllerManager", "scheduler", "kubeProxy" })
         {
-            if ((string?)stored["spec"]!["images"]?[name] is { } image && ImageTagParser.Version(image) is not null)
-                images[name] = ImageTagParser.With(image, name == "etcd" ? Etcd : Kubernetes);
+            if ((string?)stored["spec"]!["images"]?[name] is { } image && ImageTag.Version(image) is not null)
+                images[name] = ImageTag.With(image, name == "etcd" ? Etcd : Kubernetes);
         }
 
         var patch = new JsonObject
@@ -63,10 +63,7 @@ internal sealed record RestoreVersionRollback(string Kubernetes, string Etcd)
             {
                 ["annotations"] = new JsonObject
                 {
-                    [RestoreDowngradeAnnotation.Annotation] = RestoreDowngradeAnnotation.Value(
-                        before.Status?.LatestRevision ?? 0,
-                        Kubernetes
-                    ),
+                    [RestoredVersion.Annotation] = RestoredVersion.Value(before.Status?.LatestRevision ?? 0, Kubernetes),
                 },
             },
             ["spec"] = new JsonObject
@@ -86,7 +83,7 @@ internal sealed record RestoreVersionRollback(string Kubernetes, string Etcd)
 
     /// <summary>Returns the paragraph of the restore plan that says what is downgraded, and what the user has to do.</summary>
     public string Describe(string running, string runningEtcd) =>
-        EscapedTerminalLine.Of(
+        TerminalLine.Of(
             $"""
             A rollout then returns the control plane and kube-proxy from {running} to {Kubernetes}; until it ends, {running} serves.
             etcd {runningEtcd} {(EffectiveSpec.IsSame(Etcd, runningEtcd) ? "stays" : $"returns to {Etcd}")}, as spec.etcd.version will say.

@@ -23,7 +23,7 @@ public static class EtcdUsageReader
     /// costs the member no memory.
     /// </summary>
     /// <exception cref="CpctlException">This is no control-plane node (exit code 2), its disk is full (3), or etcd is down (4).</exception>
-    public static async Task<EtcdUsage> OfClusterAsync(NodeCommandDependencies services, CancellationToken cancellationToken)
+    public static async Task<EtcdUsage> OfClusterAsync(NodeServices services, CancellationToken cancellationToken)
     {
         var node = KubeadmNode.TryRead(services.Paths, services.Host);
         using var etcd = node is null ? NodeEtcdAccess.Open(services) : NodeEtcdAccess.Open(node.EtcdClient, node.EtcdServers);

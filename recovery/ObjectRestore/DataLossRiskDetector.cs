@@ -23,7 +23,7 @@ internal static class DataLossRiskDetector
                 when past.Text("spec", "persistentVolumeClaimRetentionPolicy", "whenScaled") == "Delete"
                     && Ordinals(now).Except(Ordinals(past)).Any() => "it would scale down, which deletes claims",
             (ObjectKind.Claims or ObjectKind.Volumes or ObjectKind.Namespaces, { } now)
-                when ObjectDependencyGraph.UidOf(past) == ObjectDependencyGraph.UidOf(now) && past.Owners.Count() > now.Owners.Count() =>
+                when ObjectGraph.UidOf(past) == ObjectGraph.UidOf(now) && past.Owners.Count() > now.Owners.Count() =>
                 "it would get an owner back, and be deleted with that",
             (_, { } now) => DeletingPolicy("spec", past.Json["spec"], now.Json["spec"]),
         };

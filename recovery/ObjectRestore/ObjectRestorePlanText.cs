@@ -17,10 +17,10 @@ internal static class ObjectRestorePlanText
                 step.Action is ObjectRestoreAction.Overwrite or ObjectRestoreAction.Keep
                 || (showsCreated && step.Action == ObjectRestoreAction.Create)
             let body = step.Live is null ? RestoreRequestBody.ToCreate(step.Past) : RestoreRequestBody.ToReplace(step.Past, step.Live)
-            let diff = ObjectYamlDiffer.Between(
+            let diff = ObjectDiff.Between(
                 step.Past.Name,
-                step.Live is null ? null : ObjectYamlDiffer.Content(step.Live),
-                ObjectYamlDiffer.Content(body),
+                step.Live is null ? null : ObjectDiff.Content(step.Live),
+                ObjectDiff.Content(body),
                 showsSecrets
             )
             where diff.Length > 0
@@ -57,7 +57,7 @@ internal static class ObjectRestorePlanText
         {
             var counts = reason.CountBy(step => step.Past.Kind.Plural, StringComparer.Ordinal).Select(kind => $"{kind.Key} ({kind.Value})");
             lines.AddRange(
-                reason.Key == RestoreCandidateSelector.Missing
+                reason.Key == RestoreChoice.Missing
                     ? ByKind("missing", reason).Prepend("The cluster lacks what these objects own or need; --with-dependencies adds it:")
                     : [$"Left out, because {reason.Key}: {string.Join(", ", counts)}"]
             );
@@ -112,6 +112,5 @@ internal static class ObjectRestorePlanText
             _ => ("refused", "refused"),
         };
 
-    private static string Joined(IEnumerable<string> lines) =>
-        string.Concat(lines.Select(line => UntrustedTextEscaper.OfLine(line) + "\n"));
+    private static string Joined(IEnumerable<string> lines) => string.Concat(lines.Select(line => EscapedText.OfLine(line) + "\n"));
 }

@@ -15,12 +15,12 @@ internal static class ObjectRestorePlanner
         bool allowsDataLoss = false
     )
     {
-        var candidates = RestoreCandidateSelector.Of(observed, undeletes, withDependencies);
+        var candidates = RestoreChoice.Of(observed, undeletes, withDependencies);
         var steps = candidates.ToDictionary(one => one.Past.Name, one => Guard(Decide(one, overwrites), allowsDataLoss));
         var volumes = candidates.Where(one => one.Past.Kind.Id == ObjectKind.Volumes).ToDictionary(one => one.Past.Name);
         foreach (var claim in steps.Values.Where(step => step.Action == ObjectRestoreAction.Create).ToList())
         {
-            if (ObjectDependencyGraph.VolumeOf(claim.Past) is { } name && volumes.TryGetValue(name, out var volume))
+            if (ObjectGraph.VolumeOf(claim.Past) is { } name && volumes.TryGetValue(name, out var volume))
                 (steps[claim.Past.Name], steps[name]) = VolumeBindingRule.Decide(claim, volume, steps[name]);
         }
 
@@ -36,7 +36,7 @@ internal static class ObjectRestorePlanner
         {
             var lacksClaims =
                 step.Action == ObjectRestoreAction.Create
-                && step.Needs.Any(name => name.Kind == ObjectKind.Claims && steps[name].Note == RestoreCandidateSelector.Missing);
+                && step.Needs.Any(name => name.Kind == ObjectKind.Claims && steps[name].Note == RestoreChoice.Missing);
             ordered.Add((lacksClaims ? step.WithNote("its claims are not chosen, so it gets new, EMPTY volumes") : step).Unless(refused));
             if (ordered[^1].Action == ObjectRestoreAction.Refuse)
                 refused.Add(step.Past.Name);
@@ -102,7 +102,7 @@ internal static class ObjectRestorePlanner
                 : Step(ObjectRestoreAction.Create, CreationNote(past));
         }
 
-        var differs = candidate.IsSelected && RestoredObjectComparer.Differs(past, live);
+        var differs = candidate.IsSelected && ObjectComparison.Differs(past, live);
         var otherVolume = VolumeBindingRule.Mismatch(past, live);
         return differs && overwrites ? Step(ObjectRestoreAction.Overwrite, otherVolume)
             : isUnlinked ? Step(ObjectRestoreAction.Link, "it exists, but lacks its owners or field managers")
@@ -120,7 +120,7 @@ internal static class ObjectRestorePlanner
             "jobs.batch" => "it starts from the beginning",
             "statefulsets.apps" when past.Text("status", "currentRevision") != past.Text("status", "updateRevision") =>
                 "its rollout was not complete; every pod gets the newest template, also below a partition",
-            ObjectKind.Claims when ObjectDependencyGraph.VolumeOf(past) is null => "it gets a new volume",
+            ObjectKind.Claims when ObjectGraph.VolumeOf(past) is null => "it gets a new volume",
             ObjectKind.Services when ServiceAddressEditor.OfLoadBalancer(past.Json) is { } address =>
                 $"its load balancer may not get {address} again",
             _ => past.IsAccountToken ? "it gets a new token" : null,

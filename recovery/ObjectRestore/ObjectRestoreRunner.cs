@@ -60,7 +60,7 @@ public sealed class ObjectRestoreRunner(
         var steps = ObjectRestorePlanner.Of(observed, arguments.Overwrite, undeletes, arguments.WithDependencies, arguments.AllowDataLoss);
         List<string> unreadable = [.. objects.Unreadable.Union(undeletes || arguments.WithDependencies ? objects.UnreadableRelated : [])];
         var plan =
-            (arguments.Deletion is { } deletion ? $"{UntrustedTextEscaper.OfLine(deletion)}\n" : "")
+            (arguments.Deletion is { } deletion ? $"{EscapedText.OfLine(deletion)}\n" : "")
             + ObjectRestorePlanText.Diffs(steps, arguments.ShowCreated, arguments.ShowSecrets)
             + ObjectRestorePlanText.Plan(moment.Display, moment.OtherCluster, steps, unreadable)
             + (objects.Unmatched is { } unmatched ? $"In the backup, {unmatched}.\n" : "");
@@ -96,7 +96,7 @@ public sealed class ObjectRestoreRunner(
             throw new CpctlException(
                 ExitCode.Failed,
                 "not every object was restored",
-                NameListFormatter.Of(missing),
+                NameList.Of(missing),
                 "Correct the causes that are listed above, and repeat the command: it leaves restored objects as they are."
             );
         }
@@ -110,8 +110,8 @@ public sealed class ObjectRestoreRunner(
             throw new CpctlException(
                 ExitCode.Differs,
                 "every object exists, but the result differs from the backup",
-                UntrustedTextEscaper.OfLine(differences[0]) + (differences.Count > 1 ? "; the other differences are listed above" : ""),
-                steps.Any(step => step.Note == RestoreCandidateSelector.Missing)
+                EscapedText.OfLine(differences[0]) + (differences.Count > 1 ? "; the other differences are listed above" : ""),
+                steps.Any(step => step.Note == RestoreChoice.Missing)
                 && differences.Any(what => what.Contains("its pods are not created", StringComparison.Ordinal))
                     ? "Repeat the command with --with-dependencies, which adds what the plan lists as missing."
                     : "If a difference matters, correct its cause, and repeat the command with --overwrite."

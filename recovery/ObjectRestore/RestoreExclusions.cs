@@ -20,7 +20,7 @@ internal static class RestoreExclusions
     /// <returns>Why such objects are not restored, worded in the plural; null if the object may be restored.</returns>
     public static string? Why(ApiObject obj, bool isCopy, bool isNamed = false) =>
         IsOfCpctl(obj) ? OfCpctl
-        : ObjectDependencyGraph.IsFoundation(obj) ? null
+        : ObjectGraph.IsFoundation(obj) ? null
         : IsOfNodes(obj) ? OfNodes
         : IsOfController(obj) ? OfControllers
         : !isNamed && HasFinished(obj) ? Finished
@@ -50,7 +50,7 @@ internal static class RestoreExclusions
         || obj.Owners.Any(owner => (string?)owner["kind"] == "Node");
 
     /// <summary>
-    /// Whether Kubernetes makes the object by itself. <see cref="RestoreCandidateSelector"/> judges the objects that have owners.
+    /// Whether Kubernetes makes the object by itself. <see cref="RestoreChoice"/> judges the objects that have owners.
     /// </summary>
     private static bool IsOfController(ApiObject obj) =>
         obj.Name switch

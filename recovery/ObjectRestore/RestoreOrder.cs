@@ -15,7 +15,7 @@ internal static class RestoreOrder
     public static IEnumerable<ObjectRestoreStep> Of(IReadOnlyCollection<ObjectRestoreStep> steps)
     {
         var absent = steps.Where(step => step.Live is not { IsBeingDeleted: false });
-        var graph = new ObjectDependencyGraph([], [.. absent.Select(step => step.Past)]);
+        var graph = new ObjectGraph([], [.. absent.Select(step => step.Past)]);
         var waves = steps.ToDictionary(step => step.Past.Name, step => Stage(step.Past.Kind) * WavesPerStage);
         for (var round = 1; round < WavesPerStage; round++)
         {
@@ -31,7 +31,7 @@ internal static class RestoreOrder
                     Wave = waves[step.Past.Name],
                     Needs =
                     [
-                        .. ObjectDependencyGraph.Foundations(step.Past),
+                        .. ObjectGraph.Foundations(step.Past),
                         .. graph.Claims(step.Past),
                         .. graph
                             .Owned(step.Past)
@@ -50,7 +50,7 @@ internal static class RestoreOrder
             { Id: ObjectKind.Definitions or ObjectKind.Namespaces } => 0,
 
             // Webhooks and policies come last: a webhook needs its server, and either may reject objects that are older than it is.
-            { Group: RestoreAdmissionClassifier.Group } => 7,
+            { Group: AdmissionRules.Group } => 7,
 
             // Restore quotas and LimitRanges after the objects that they could reject, but before workloads, whose pods they must limit.
             { Id: "resourcequotas" or "limitranges" } => 4,

@@ -78,7 +78,7 @@ internal static class RestoreRequestBody
     public static ApiObject ToCreate(ApiObject past)
     {
         // Drop a Job's labels if they equal its pod template's: the API server then copies them again, with the Job's new uid.
-        var body = ExpectedFieldDifferences.Align(past, null);
+        var body = ExplainedFields.Align(past, null);
         var podLabels = ObjectJson.At(past.Json, "spec", "template", "metadata", "labels");
         if (past.Kind.Id == "jobs.batch" && JsonNode.DeepEquals(past.Metadata["labels"], podLabels))
             body.Metadata.Remove("labels");
@@ -86,7 +86,7 @@ internal static class RestoreRequestBody
     }
 
     /// <summary>Returns the backup's object with the live object's values in all cluster-assigned and immutable fields.</summary>
-    public static ApiObject ToReplace(ApiObject past, ApiObject live) => ExpectedFieldDifferences.Align(past, live);
+    public static ApiObject ToReplace(ApiObject past, ApiObject live) => ExplainedFields.Align(past, live);
 
     /// <summary>
     /// Returns the merge patch that restores a custom resource's status. If the status was up to date in the backup, its observedGeneration

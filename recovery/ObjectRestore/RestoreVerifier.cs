@@ -36,26 +36,22 @@ internal sealed class RestoreVerifier(KubernetesClient client, TimeProvider time
         List<string> differences = [.. written.SelectMany(step => Differences(step).Select(what => $"{step.Past.Name}: {what}"))];
         var lines = differences.ConvertAll(what => $"  {"differs", -10} {what}");
         if (podless.Where(one => one.Value is null).Select(one => one.Key.ToString()).ToList() is [_, ..] silent)
-            lines.Add($"No controller has created all pods yet, or said why not: {NameListFormatter.Of(silent)}");
+            lines.Add($"No controller has created all pods yet, or said why not: {NameList.Of(silent)}");
         if (!keepsStatus && written.Exists(step => HasCustomStatus(step.Past)))
             lines.Add("The status of custom resources was left to their controllers; --keep-status restores it.");
-        var text = string.Concat(lines.Select(line => UntrustedTextEscaper.OfLine(line) + "\n"));
+        var text = string.Concat(lines.Select(line => EscapedText.OfLine(line) + "\n"));
         return new(text + ObjectRestorePlanText.Result(plan, done), differences);
 
         IEnumerable<string> Differences(ObjectRestoreStep step)
         {
             var (live, problem) = read[step.Past.Name];
             if (live is not { IsBeingDeleted: false })
-            {
-                return problem is null && RestoredObjectComparer.IsRemade(step.Past)
-                    ? []
-                    : [problem ?? "it was deleted again after the restore"];
-            }
+                return problem is null && ObjectComparison.IsRemade(step.Past) ? [] : [problem ?? "it was deleted again after the restore"];
 
             // If an interrupted run or somebody else wrote the object, the API server's response to that write is unknown. Use the backup's
             // object in its place, so that every difference counts as a change after the write.
             var stored = step.Action is ObjectRestoreAction.Link or ObjectRestoreAction.Keep ? step.Past : step.Live!;
-            var fields = RestoredObjectComparer.Unexplained(step.Past, stored, live, keepsStatus && HasCustomStatus(step.Past));
+            var fields = ObjectComparison.Unexplained(step.Past, stored, live, keepsStatus && HasCustomStatus(step.Past));
             return podless.GetValueOrDefault(live.Name) is { } why ? fields.Append($"its pods are not created: {why}") : fields;
         }
     }
@@ -66,14 +62,14 @@ internal sealed class RestoreVerifier(KubernetesClient client, TimeProvider time
     private async Task<Dictionary<ObjectName, string?>> AwaitPodsAsync(List<ApiObject> pending, CancellationToken cancellationToken)
     {
         var (podless, started, isObserved) = (new Dictionary<ObjectName, string?>(), time.GetTimestamp(), false);
-        pending.RemoveAll(past => !WorkloadPodCreationChecker.AreMissing(past, RestoreRequestBody.ToCreate(past)));
+        pending.RemoveAll(past => !WorkloadPods.AreMissing(past, RestoreRequestBody.ToCreate(past)));
         await new Polling(time, TimeSpan.FromMilliseconds(250)).TryUntilAsync(PodLimit, CheckAsync, null, cancellationToken);
         return podless;
 
         async Task<string?> CheckAsync(CancellationToken token)
         {
             var read = await _reader.ReadAsync(pending.Select(past => (past.Kind, past.Name)), token);
-            isObserved |= read.Values.Any(one => one.Live is not null && WorkloadPodCreationChecker.IsObserved(one.Live));
+            isObserved |= read.Values.Any(one => one.Live is not null && WorkloadPods.IsObserved(one.Live));
             foreach (var group in pending.ToLookup(past => past.Name.Namespace, StringComparer.Ordinal))
             {
                 JsonObject? events = null;
@@ -82,8 +78,8 @@ internal sealed class RestoreVerifier(KubernetesClient client, TimeProvider time
                 foreach (var past in group)
                 {
                     podless.Remove(past.Name);
-                    if (read[past.Name].Live is { } live && WorkloadPodCreationChecker.AreMissing(past, live))
-                        podless[past.Name] = WorkloadPodCreationChecker.Reason(live, ObjectJson.Items(events?["items"]));
+                    if (read[past.Name].Live is { } live && WorkloadPods.AreMissing(past, live))
+                        podless[past.Name] = WorkloadPods.Reason(live, ObjectJson.Items(events?["items"]));
                 }
             }
 
@@ -92,11 +88,7 @@ internal sealed class RestoreVerifier(KubernetesClient client, TimeProvider time
             var waited = time.GetElapsedTime(started);
             pending.RemoveAll(past =>
                 !podless.TryGetValue(past.Name, out var why)
-                || (
-                    why is not null
-                    && RestoreAdmissionClassifier.Transient(why).Seconds <= waited.TotalSeconds
-                    && !WorkloadPodCreationChecker.WereShort(past)
-                )
+                || (why is not null && AdmissionRules.Transient(why).Seconds <= waited.TotalSeconds && !WorkloadPods.WereShort(past))
             );
             return pending.Count > 0 && (isObserved || waited < ControllerLimit) ? "pods" : null;
         }

@@ -54,12 +54,12 @@ internal sealed class RestoredObjectWriter(KubernetesClient client, IReadOnlyLis
         var steps = new ConcurrentDictionary<ObjectName, ObjectRestoreStep>(plan.ToDictionary(step => step.Past.Name));
         var pods = plan.Where(step => step is { Action: ObjectRestoreAction.Create, Past.Kind.Id: "pods" }).ToList();
         var unlinked = plan.Where(step => step.Action != ObjectRestoreAction.Bind).Select(step => step.Past.Name).ToHashSet();
-        var ruleWave = plan.FirstOrDefault(step => step.Past.Kind.Group == RestoreAdmissionClassifier.Group)?.Wave;
+        var ruleWave = plan.FirstOrDefault(step => step.Past.Kind.Group == AdmissionRules.Group)?.Wave;
         foreach (var wave in plan.GroupBy(step => step.Wave))
         {
             // Set ownerReferences before restoring admission webhooks and policies, which could reject the patches to older objects.
             if (wave.Key == ruleWave)
-                await LinkAllAsync(step => step.Wave < wave.Key && !RestoreAdmissionClassifier.Own(step.Past));
+                await LinkAllAsync(step => step.Wave < wave.Key && !AdmissionRules.Own(step.Past));
             var refused = Refused();
             foreach (var step in wave)
                 steps[step.Past.Name] = step.Unless(refused);
@@ -173,11 +173,11 @@ internal sealed class RestoredObjectWriter(KubernetesClient client, IReadOnlyLis
         )
             is null;
 
-    /// <param name="isWhole">Whether the request includes the <see cref="RestoreAdmissionClassifier.LateFields"/>.</param>
+    /// <param name="isWhole">Whether the request includes the <see cref="AdmissionRules.LateFields"/>.</param>
     private async Task<ObjectRestoreStep> CreateAsync(ObjectRestoreStep step, bool isWhole, CancellationToken cancellationToken)
     {
         var (past, body) = (step.Past, RestoreRequestBody.ToCreate(step.Past));
-        foreach (var path in RestoreAdmissionClassifier.LateFields(past).Where(_ => !isWhole))
+        foreach (var path in AdmissionRules.LateFields(past).Where(_ => !isWhole))
         {
             ObjectJson.Set(body.Json, path, null);
             Report?.Invoke($"{past.Name} gets {path[^1]} after the objects that it would keep out. If interrupted, repeat the command.");
@@ -210,13 +210,8 @@ internal sealed class RestoredObjectWriter(KubernetesClient client, IReadOnlyLis
         for (var attempt = 1; ; attempt++)
         {
             var live = await _reader.GetAsync(step.Past.Kind, step.Past.Name, cancellationToken);
-            if (
-                live is null
-                || (step.Live is { } planned && !JsonNode.DeepEquals(ObjectYamlDiffer.Content(planned), ObjectYamlDiffer.Content(live)))
-            )
-            {
+            if (live is null || (step.Live is { } planned && !JsonNode.DeepEquals(ObjectDiff.Content(planned), ObjectDiff.Content(live))))
                 return step.Refused("it has changed since the plan was made");
-            }
             try
             {
                 return await SendAsync(step, HttpMethod.Put, live.Path, RestoreRequestBody.ToReplace(step.Past, live), cancellationToken);
@@ -293,11 +288,11 @@ internal sealed class RestoredObjectWriter(KubernetesClient client, IReadOnlyLis
     private async Task<ObjectRestoreStep> PatchAsync(ObjectRestoreStep step, JsonObject patch, string manager, CancellationToken token)
     {
         if (IsUnfinished(step))
-            RestoreAdmissionClassifier.AddLateFields(patch, step.Past, step.Live!);
+            AdmissionRules.AddLateFields(patch, step.Past, step.Live!);
         if (patch.Count == 0)
             return step;
         var answer = await RequestAsync(step.Past, HttpMethod.Patch, step.Past.Path, patch, manager, token);
-        foreach (var path in RestoreAdmissionClassifier.LateFields(step.Past))
+        foreach (var path in AdmissionRules.LateFields(step.Past))
             ObjectJson.Set(step.Live!.Json, path, ObjectJson.At(answer.Json, path));
         return step;
     }
@@ -318,7 +313,7 @@ internal sealed class RestoredObjectWriter(KubernetesClient client, IReadOnlyLis
             {
                 return LiveObjectReader.Of(obj.Kind, await client.WriteAsync(method, path, body, manager, cancellationToken));
             }
-            catch (KubernetesApiException e) when (RestoreAdmissionClassifier.Transient(e.ServerMessage) is ({ } cause, var seconds))
+            catch (KubernetesApiException e) when (AdmissionRules.Transient(e.ServerMessage) is ({ } cause, var seconds))
             {
                 if (_refusedSince.TryAdd(cause, time.GetTimestamp()))
                     Report?.Invoke($"Retrying {obj.Name} for up to {seconds} s: {e.ServerMessage}");

@@ -5,7 +5,7 @@ using Cpctl.Recovery.Objects;
 namespace Cpctl.Recovery.ObjectRestore;
 
 /// <summary>
-/// The objects that a restore may take from a backup. <see cref="RestoreCandidateSelector"/> decides which of them it takes.
+/// The objects that a restore may take from a backup. <see cref="RestoreChoice"/> decides which of them it takes.
 /// </summary>
 /// <param name="Unreadable">The selected kinds and objects that the backup's API server can't read, each with the reason.</param>
 internal sealed record SelectedBackupObjects(
@@ -36,7 +36,7 @@ internal sealed record SelectedBackupObjects(
         await reader.VisitAsync(selection, objects.Add, cancellationToken);
         var unreadable = Unread();
         await reader.VisitMetadataAsync(new ObjectSelection([], [], [], null), all.Add, cancellationToken);
-        var graph = new ObjectDependencyGraph(reader.Kinds, all);
+        var graph = new ObjectGraph(reader.Kinds, all);
         if (selection is { Namespaces.Count: > 0, Kinds.Count: > 0, Names.Count: 0 })
             await RemoveForeignAsync(objects, reader, graph, selection.Namespaces, cancellationToken);
         if (objects.Count + unreadable.Count == 0)
@@ -56,7 +56,7 @@ internal sealed record SelectedBackupObjects(
         var hasContents = selection is { Kinds.Count: 0, Names.Count: 0, Selector: null };
         for (var index = 0; index < objects.Count; index++)
         {
-            if (!(hasContents && index < selected) && ObjectDependencyGraph.Contents(objects[index]) is { } contents)
+            if (!(hasContents && index < selected) && ObjectGraph.Contents(objects[index]) is { } contents)
                 await reader.VisitAsync(contents, Add, cancellationToken);
             await FetchAsync(graph.Owned(objects[index]));
         }
@@ -71,14 +71,10 @@ internal sealed record SelectedBackupObjects(
                 into is not null && !isCopied && index < dependents
                     ? RestoreExclusions.OutsideTheCopy
                     : RestoreExclusions.Why(obj, isCopied, isNamed) ?? RestoreExclusions.Why(target, isCopied, isNamed);
-            var owned = index < dependents || ObjectDependencyGraph.IsFoundation(obj) ? [] : graph.Owned(obj);
+            var owned = index < dependents || ObjectGraph.IsFoundation(obj) ? [] : graph.Owned(obj);
             List<ObjectName> needs = why is null ? [.. graph.Needs(obj), .. owned] : [];
             if (why is null)
-            {
-                await FetchAsync(
-                    needs.Concat(ObjectDependencyGraph.Foundations(obj).Where(name => !isCopied || name.Kind != ObjectKind.Volumes))
-                );
-            }
+                await FetchAsync(needs.Concat(ObjectGraph.Foundations(obj).Where(name => !isCopied || name.Kind != ObjectKind.Volumes)));
             candidates.Add(
                 new(target, index < selected, why)
                 {
@@ -126,7 +122,7 @@ internal sealed record SelectedBackupObjects(
     private static async Task RemoveForeignAsync(
         List<ApiObject> objects,
         ObjectReader reader,
-        ObjectDependencyGraph graph,
+        ObjectGraph graph,
         IReadOnlyList<string> namespaces,
         CancellationToken cancellationToken
     )
@@ -148,7 +144,6 @@ internal sealed record SelectedBackupObjects(
 
         objects.RemoveAll(obj => !obj.Kind.IsNamespaced && !theirs.Contains(obj.Name));
 
-        void Keep(ApiObject one) =>
-            theirs.UnionWith([one.Name, .. ObjectDependencyGraph.Foundations(one), .. graph.Needs(one), .. graph.Owned(one)]);
+        void Keep(ApiObject one) => theirs.UnionWith([one.Name, .. ObjectGraph.Foundations(one), .. graph.Needs(one), .. graph.Owned(one)]);
     }
 }

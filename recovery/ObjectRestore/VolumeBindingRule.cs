@@ -49,7 +49,7 @@ internal static class VolumeBindingRule
     /// Describes an existing PVC that is not bound to its former volume, as when a GitOps tool recreated it first; else null.
     /// </summary>
     public static string? Mismatch(ApiObject past, ApiObject live) =>
-        ObjectDependencyGraph.VolumeOf(past) is { } former && ObjectDependencyGraph.VolumeOf(live) != former
+        ObjectGraph.VolumeOf(past) is { } former && ObjectGraph.VolumeOf(live) != former
             ? $"it does NOT have its former volume {former.Name}; if that still exists, delete the claim and repeat the command"
             : null;
 

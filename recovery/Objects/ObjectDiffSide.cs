@@ -34,7 +34,7 @@ internal sealed class ObjectDiffSide(ObjectReader reader)
             {
                 Selector = null,
             },
-            obj => inventory._contents[obj.Name] = StrictJson.ToUtf8(ObjectYamlDiffer.Content(obj)),
+            obj => inventory._contents[obj.Name] = StrictJson.ToUtf8(ObjectDiff.Content(obj)),
             cancellationToken
         );
         if (selection.Selector is null)
@@ -49,11 +49,11 @@ internal sealed class ObjectDiffSide(ObjectReader reader)
         let before = Find(name)
         let after = later.Find(name)
         let kind = hidesExplained ? reader.Kinds.FirstOrDefault(one => one.Id == name.Kind) : null
-        where kind is null || (before is not null && after is not null) || !RestoredObjectComparer.IsRemade(new(kind, (before ?? after)!))
+        where kind is null || (before is not null && after is not null) || !ObjectComparison.IsRemade(new(kind, (before ?? after)!))
         let shown = kind is null || before is null || after is null
             ? before
-            : RestoredObjectComparer.HideExplained(new(kind, before), new(kind, after))
-        let diff = ObjectYamlDiffer.Between(name, shown, after, showsSecrets)
+            : ObjectComparison.HideExplained(new(kind, before), new(kind, after))
+        let diff = ObjectDiff.Between(name, shown, after, showsSecrets)
         where diff.Length > 0
         select new ObjectDifference(
             name,

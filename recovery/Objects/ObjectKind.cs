@@ -28,9 +28,9 @@ internal sealed record ObjectKind(string Group, string Version, string Kind, str
     /// <summary>
     /// All kinds of the same API server, against which a name that the user typed is resolved; null to use the built-in kinds.
     /// </summary>
-    public IReadOnlyList<ResourceKindNames>? Peers { get; init; }
+    public IReadOnlyList<KindNames>? Peers { get; init; }
 
-    public ResourceKindNames Names => new(Plural, Group, [Kind, .. ShortNames]) { IsBuiltIn = !IsCustom, Categories = Categories };
+    public KindNames Names => new(Plural, Group, [Kind, .. ShortNames]) { IsBuiltIn = !IsCustom, Categories = Categories };
 
     /// <summary>The name that kubectl accepts and that a CustomResourceDefinition has, such as deployments.apps.</summary>
     public string Id => Group.Length == 0 ? Plural : $"{Plural}.{Group}";
@@ -44,7 +44,7 @@ internal sealed record ObjectKind(string Group, string Version, string Kind, str
 
     public string Path(string? ns, string name) => $"{Path(ns)}/{Uri.EscapeDataString(name)}";
 
-    /// <inheritdoc cref="ResourceKindNames.IsMeant"/>
+    /// <inheritdoc cref="KindNames.IsMeant"/>
     public bool IsCalled(string text) => Names.IsMeant(text, Peers);
 
     /// <summary>Returns those kinds of an APIResourceList whose objects are stored in etcd.</summary>

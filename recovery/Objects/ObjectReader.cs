@@ -129,7 +129,7 @@ internal sealed class ObjectReader
             {
                 var format = value.StartsWith("{\"apiVersion\""u8) ? value[..Math.Max(0, value.IndexOf((byte)','))] : default;
                 var name = Encoding.UTF8.GetString(key[(key.LastIndexOf((byte)'/') + 1)..]);
-                found.Add(new(ParsedRegistryKey.Parse(key), name, Encoding.UTF8.GetString(format)));
+                found.Add(new(ResourceKey.Parse(key), name, Encoding.UTF8.GetString(format)));
             },
             cancellationToken
         );
@@ -310,5 +310,5 @@ internal sealed class ObjectReader
     }
 
     /// <param name="Format">The apiVersion field with which the stored JSON begins; empty if the value is stored otherwise.</param>
-    private sealed record StoredObject(ParsedRegistryKey Key, string Name, string Format);
+    private sealed record StoredObject(ResourceKey Key, string Name, string Format);
 }

@@ -42,9 +42,9 @@ public sealed record ObjectSelection(
         );
         var names = Names.Except(found.Select(one => one.Name), StringComparer.Ordinal);
         List<string> options = [.. namespaces.Select(ns => $"--namespace {ns}"), .. names.Select(name => $"--name {name}")];
-        return options.Count == 0 ? null : UntrustedTextEscaper.OfLine($"no chosen object matches {string.Join(", ", options)}");
+        return options.Count == 0 ? null : EscapedText.OfLine($"no chosen object matches {string.Join(", ", options)}");
     }
 
     /// <exception cref="CpctlException">Exit code 2: a kind that the user names is not a known kind.</exception>
-    internal void RequireKnown(IReadOnlyList<ObjectKind> known) => ResourceKindNames.Resolve(Kinds, [.. known.Select(kind => kind.Names)]);
+    internal void RequireKnown(IReadOnlyList<ObjectKind> known) => KindNames.Resolve(Kinds, [.. known.Select(kind => kind.Names)]);
 }

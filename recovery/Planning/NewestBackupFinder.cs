@@ -44,17 +44,17 @@ public sealed class NewestBackupFinder(string? at, Guid? cluster, TimeProvider t
 
     /// <summary>The timestamp at the start of a bundle's standard file name; null for any other name.</summary>
     public static DateTimeOffset? TimeInName(string name) =>
-        name.Split('-', '.') is ["cpctl", var text, ..] && CompactTimeFormatter.TryParseSeconds(text, out var made) ? made : null;
+        name.Split('-', '.') is ["cpctl", var text, ..] && CompactTime.TryParseSeconds(text, out var made) ? made : null;
 
     /// <param name="location">The store's directory or URL, or one bundle in it.</param>
     /// <param name="modifiedAt">Returns a file's modification time, for a bundle that neither a metadata file nor its name dates.</param>
     /// <exception cref="CpctlException">The store can't be read.</exception>
-    public Task<IReadOnlyList<RecoveryBackupCandidate>> OfAsync(
+    public Task<IReadOnlyList<BackupCandidate>> OfAsync(
         BundleStore store,
         string location,
         Func<string, DateTimeOffset?>? modifiedAt,
         CancellationToken cancellationToken
-    ) => BackupErrorTranslator.ExplainAsync<IReadOnlyList<RecoveryBackupCandidate>>(location, async () =>
+    ) => BackupErrorTranslator.ExplainAsync<IReadOnlyList<BackupCandidate>>(location, async () =>
         {
             var (place, only) = Split(location);
             var listed = (await store.ListAsync(cancellationToken)).Where(bundle => only is null || bundle.Name == only).ToList();
@@ -68,13 +68,13 @@ public sealed class NewestBackupFinder(string? at, Guid? cluster, TimeProvider t
             var loose = at is null or Latest && !BundleStoreOpener.IsBucket(place) ? listed : [];
             return
             [
-                .. past.BaseBackups.Count == 0 ? Array.Empty<RecoveryBackupCandidate>() : [Reached(past, location, place)],
+                .. past.BaseBackups.Count == 0 ? Array.Empty<BackupCandidate>() : [Reached(past, location, place)],
                 .. IncludesOlder
                     ? loose.Select(Alone)
                     : loose.Where(bundle => bundle.Record is null).Select(Alone).OrderByDescending(one => one.LastWrite!.Time).Take(1),
             ];
 
-            RecoveryBackupCandidate Alone(StoredBundle bundle) =>
+            BackupCandidate Alone(StoredBundle bundle) =>
                 new(
                     $"{place}/{bundle.Name}",
                     null,
@@ -85,13 +85,10 @@ public sealed class NewestBackupFinder(string? at, Guid? cluster, TimeProvider t
     /// <summary>Finds the newest backup in a bucket, with this machine's credentials.</summary>
     /// <param name="settings">The bucket's settings in the spec; null to use this machine's AWS settings.</param>
     /// <exception cref="CpctlException">The bucket can't be read.</exception>
-    public Task<IReadOnlyList<RecoveryBackupCandidate>> OfBucketAsync(
-        string location,
-        S3Settings? settings,
-        CancellationToken cancellationToken
-    ) => OfBucketAsync(location, settings, credentials: null, cancellationToken);
+    public Task<IReadOnlyList<BackupCandidate>> OfBucketAsync(string location, S3Settings? settings, CancellationToken cancellationToken) =>
+        OfBucketAsync(location, settings, credentials: null, cancellationToken);
 
-    internal async Task<IReadOnlyList<RecoveryBackupCandidate>> OfBucketAsync(
+    internal async Task<IReadOnlyList<BackupCandidate>> OfBucketAsync(
         string location,
         S3Settings? settings,
         S3Credentials? credentials,
@@ -122,7 +119,7 @@ public sealed class NewestBackupFinder(string? at, Guid? cluster, TimeProvider t
 
     /// <summary>Finds the newest backup in a local directory. A missing directory has no backups.</summary>
     /// <exception cref="CpctlException">The directory can't be read.</exception>
-    internal async Task<IReadOnlyList<RecoveryBackupCandidate>> OfDirectoryAsync(string directory, CancellationToken cancellationToken)
+    internal async Task<IReadOnlyList<BackupCandidate>> OfDirectoryAsync(string directory, CancellationToken cancellationToken)
     {
         using var store = new BundleStore(new DirectoryDestination(directory));
         return Directory.Exists(directory) ? await OfAsync(store, directory, null, cancellationToken) : [];
@@ -161,7 +158,7 @@ public sealed class NewestBackupFinder(string? at, Guid? cluster, TimeProvider t
         : pointInTime.Time is { } asked ? Of(baseBackup.Record) with { Time = asked, Revision = last.After }
         : Of(baseBackup.Record) with { Time = last.Until, Revision = pointInTime.Revision ?? last.Last };
 
-    private RecoveryBackupCandidate Reached(BackupCatalog past, string location, string place)
+    private BackupCandidate Reached(BackupCatalog past, string location, string place)
     {
         var pointInTime = PointInTime.Parse(at ?? Latest, time);
         try

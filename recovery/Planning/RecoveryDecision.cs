@@ -20,7 +20,7 @@ public sealed record RecoveryDecision(RecoveryOption? Chosen, IReadOnlyList<Reje
 /// </summary>
 /// <param name="Host">The host that recovers or restores; null if none can.</param>
 /// <param name="Time">The time of the last write that this option keeps; null if it is unknown.</param>
-public sealed record RecoveryOption(string? Host, SurvivingMember? Disk, RecoveryBackupCandidate? Backup, DateTimeOffset? Time);
+public sealed record RecoveryOption(string? Host, SurvivingMember? Disk, BackupCandidate? Backup, DateTimeOffset? Time);
 
 /// <param name="Why">Why the option was rejected, apart from its age; null if age is the only reason.</param>
 /// <param name="IsNewer">Whether the option is known to keep writes that the chosen one loses.</param>

@@ -5,7 +5,7 @@ namespace Cpctl.Recovery.Planning;
 /// <summary>What remains of a lost cluster, as far as a command can see: its hosts and its backups.</summary>
 /// <param name="Hosts">In the order in which they are preferred for a restore.</param>
 /// <param name="Backups">The backups. Among copies with the same data, the first is preferred.</param>
-public sealed record RecoveryInventory(IReadOnlyList<RecoveryHostState> Hosts, IReadOnlyList<RecoveryBackupCandidate> Backups)
+public sealed record RecoveryInventory(IReadOnlyList<RecoveryHostState> Hosts, IReadOnlyList<BackupCandidate> Backups)
 {
     /// <summary>Whether the cluster's API answers.</summary>
     public bool Serves { get; init; }
@@ -66,7 +66,7 @@ public sealed record SurvivingMember(ulong Term, ulong Index, IReadOnlyList<stri
 /// <summary>A backup that could be restored: a bundle, or a point in time that a bundle and its segments reach.</summary>
 /// <param name="Location">The argument for <c>cpctl restore</c>.</param>
 /// <param name="At">The value for <c>--at</c>; null to restore only the bundle.</param>
-public sealed record RecoveryBackupCandidate(string Location, string? At, LastEtcdWrite? LastWrite)
+public sealed record BackupCandidate(string Location, string? At, LastEtcdWrite? LastWrite)
 {
     /// <summary>The host whose directory has the backup; null if any host can get it.</summary>
     public string? Host { get; init; }
@@ -75,7 +75,7 @@ public sealed record RecoveryBackupCandidate(string Location, string? At, LastEt
     public string? Version { get; init; }
 
     /// <summary>The names and addresses of the backup's nodes; null whenever <see cref="Version"/> is null.</summary>
-    public IReadOnlyList<NodeNameAndAddress>? Nodes { get; init; }
+    public IReadOnlyList<NodeNaming>? Nodes { get; init; }
 
     /// <summary>
     /// A warning about a deletion in progress at the backup's point in time; null if there is none, or the backup was not opened.

@@ -9,7 +9,7 @@ public static class RecoveryOptionText
     /// <summary>Describes up to what time a recovery option keeps the cluster's writes.</summary>
     public static string Loss(RecoveryOption option, DateTimeOffset now) =>
         option.Time is { } time
-            ? $"Its last write is of {ReadableTimeFormatter.Seconds(time)}, {Span(now - time)} ago. Every later write is lost."
+            ? $"Its last write is of {ReadableTime.Seconds(time)}, {Span(now - time)} ago. Every later write is lost."
             : "The time of its last write is unknown. Every later write is lost.";
 
     public static IReadOnlyList<string> Rejected(RecoveryDecision decision) =>
@@ -32,7 +32,7 @@ public static class RecoveryOptionText
                     : gap < TimeSpan.Zero ? $"it loses {Span(-gap.Value)} more"
                     : "it has nothing newer"
                 );
-        return $"{Name(option)}{(option.Time is { } time ? $", of {ReadableTimeFormatter.Seconds(time)}" : "")}: {reason}";
+        return $"{Name(option)}{(option.Time is { } time ? $", of {ReadableTime.Seconds(time)}" : "")}: {reason}";
     }
 
     private static string Span(TimeSpan span) =>

@@ -11,10 +11,7 @@ namespace Cpctl.Recovery.PointsInTime;
 /// write access can forge a listing, so <see cref="PointInTimeReader"/> checks the signatures before it trusts a choice. Pure.
 /// </summary>
 /// <param name="folders">The segments of etcd clusters that have no bundle here; null if they were not listed.</param>
-internal sealed class BackupCatalog(
-    IReadOnlyList<BaseBackup> baseBackups,
-    IReadOnlyDictionary<EtcdClusterIncarnation, SegmentChains>? folders = null
-)
+internal sealed class BackupCatalog(IReadOnlyList<BaseBackup> baseBackups, IReadOnlyDictionary<EtcdLineage, SegmentChains>? folders = null)
 {
     public IReadOnlyList<BaseBackup> BaseBackups => baseBackups;
 
@@ -22,11 +19,11 @@ internal sealed class BackupCatalog(
     public IEnumerable<BaseBackup> NewestFirst => baseBackups.OrderByDescending(one => (one.Record.CreatedAt, one.Record.Revision));
 
     /// <summary>The segments of each etcd history (an etcd cluster between two restores), with or without a bundle.</summary>
-    public IReadOnlyDictionary<EtcdClusterIncarnation, SegmentChains> Segments { get; } =
+    public IReadOnlyDictionary<EtcdLineage, SegmentChains> Segments { get; } =
         baseBackups
             .Where(baseBackup => baseBackup.History is not null)
             .Select(baseBackup => KeyValuePair.Create(baseBackup.History!, baseBackup.Chains))
-            .Concat(folders ?? Enumerable.Empty<KeyValuePair<EtcdClusterIncarnation, SegmentChains>>())
+            .Concat(folders ?? Enumerable.Empty<KeyValuePair<EtcdLineage, SegmentChains>>())
             .DistinctBy(pair => pair.Key)
             .ToDictionary();
 
@@ -49,7 +46,7 @@ internal sealed class BackupCatalog(
     )
     {
         var found = new List<BaseBackup>();
-        foreach (var ofOneEtcd in bundles.Where(bundle => bundle.IsVerified).GroupBy(bundle => EtcdClusterIncarnation.Of(bundle.Record!)))
+        foreach (var ofOneEtcd in bundles.Where(bundle => bundle.IsVerified).GroupBy(bundle => EtcdLineage.Of(bundle.Record!)))
         {
             var chains = ofOneEtcd.Key is { } history ? await new SegmentStore(store, history).ListAsync(cancellationToken) : new([]);
             found.AddRange(ofOneEtcd.Select(bundle => new BaseBackup(bundle.Record!, chains)));
@@ -229,7 +226,7 @@ internal sealed class BackupCatalog(
 /// <summary>A verified full backup (bundle), and the incremental backup files (segments) of the same etcd cluster.</summary>
 internal sealed record BaseBackup(BundleMetadata Record, SegmentChains Chains)
 {
-    public EtcdClusterIncarnation? History => EtcdClusterIncarnation.Of(Record);
+    public EtcdLineage? History => EtcdLineage.Of(Record);
 
     /// <summary>The id of the etcd cluster that the bundle was taken from. Empty for a bundle of an earlier cpctl release.</summary>
     public string Etcd => Record.EtcdClusterId ?? "";

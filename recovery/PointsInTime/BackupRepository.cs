@@ -52,7 +52,7 @@ internal sealed class BackupRepository : IDisposable
     public IReadOnlyList<(StoredBundle Bundle, CpctlException Error)> Failures => _failures;
 
     /// <summary>The per-file decryption keys that a workstation sent to this node; null if the user gave private keys.</summary>
-    private ExportedBackupFileKeys? FileKeys => _keys is [ExportedBackupFileKeys only] ? only : null;
+    private FileKeyIdentity? FileKeys => _keys is [FileKeyIdentity only] ? only : null;
 
     /// <summary>Whether the location is one file, and not a directory or a bucket's folder.</summary>
     public static bool IsBundle(string location) =>
@@ -75,7 +75,7 @@ internal sealed class BackupRepository : IDisposable
             return await BackupErrorTranslator.ExplainAsync(place, async () =>
             {
                 var bundles = (await store.ListAsync(cancellationToken)).Where(bundle => only is null || bundle.Name == only).ToList();
-                if (keys is [ExportedBackupFileKeys seen])
+                if (keys is [FileKeyIdentity seen])
                     bundles.RemoveAll(bundle => !seen.Listed.Contains(bundle.Name));
                 var past = await BackupCatalog.ReadAsync(store, bundles, cancellationToken);
                 var location = new BackupRepository(

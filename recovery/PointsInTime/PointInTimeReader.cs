@@ -180,7 +180,7 @@ internal static class PointInTimeReader
             return null;
 
         var (bundle, error) = later.MaxBy(failure => failure.Bundle.Record!.CreatedAt);
-        return EscapedTerminalLine.Of(
+        return TerminalLine.Of(
             $"{bundle.Name} of {Rfc3339.Seconds(bundle.Record!.CreatedAt)} is NEWER, but not taken: {error.Why}. {error.Remedy} "
                 + $"If the cluster's CA was rotated, --ca-cert-hash must then be the new pin."
         );
@@ -215,7 +215,7 @@ public sealed record BackupSource(string Location, string? At, IReadOnlyList<str
     /// <exception cref="CpctlException">Exit code 2: the text is not a point in time.</exception>
     internal PointInTime PointInTimeOf(string text, TimeProvider time) =>
         PointInTime.Parse(
-            AgeKeyReader.ReadAny(Identities) is [ExportedBackupFileKeys keys] ? keys.Moments.GetValueOrDefault(text, text) : text,
+            AgeKeyReader.ReadAny(Identities) is [FileKeyIdentity keys] ? keys.Moments.GetValueOrDefault(text, text) : text,
             time
         );
 }

@@ -30,11 +30,11 @@ internal sealed class SegmentChainReader(
     /// </summary>
     private const long LargestSegment = 1 << 30;
 
-    private readonly List<ClusterKeySet> _signers = [bundle.Signers];
+    private readonly List<SignerSet> _signers = [bundle.Signers];
     private string? _previous;
 
     /// <summary>The cluster's CAs and keys as of the bundle, then each later version found in the segments, oldest first.</summary>
-    public IReadOnlyList<ClusterKeySet> Signers => _signers;
+    public IReadOnlyList<SignerSet> Signers => _signers;
 
     /// <summary>The last etcd revision that was read from the segments, or else the bundle's revision.</summary>
     public long Revision { get; private set; } = bundle.Revision;
@@ -89,7 +89,7 @@ internal sealed class SegmentChainReader(
     )
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var (waiting, fetching) = (new Queue<StoredSegment>(route), new Queue<(StoredSegment Stored, Task<BackupSegment> Fetch)>());
+        var (waiting, fetching) = (new Queue<StoredSegment>(route), new Queue<(StoredSegment Stored, Task<Segment> Fetch)>());
         try
         {
             while (waiting.Count + fetching.Count > 0)
@@ -116,16 +116,16 @@ internal sealed class SegmentChainReader(
             await Task.WhenAll(fetching.Select(Task (one) => one.Fetch)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
-        Task<BackupSegment> FetchAsync(StoredSegment stored) =>
+        Task<Segment> FetchAsync(StoredSegment stored) =>
             stored.SizeBytes <= LargestSegment
                 ? segments.ReadAsync(stored.Name, stop.Token)
                 : throw new InvalidDataException("it is too large");
     }
 
-    private static bool HasRoom(Queue<(StoredSegment Stored, Task<BackupSegment> Fetch)> fetching) =>
+    private static bool HasRoom(Queue<(StoredSegment Stored, Task<Segment> Fetch)> fetching) =>
         fetching.Count < SegmentStore.Parallelism && fetching.Sum(one => one.Stored.SizeBytes) < ReadAhead;
 
-    private void Read(BackupSegment segment, PointInTime pointInTime, ChangeVisitor visit)
+    private void Read(Segment segment, PointInTime pointInTime, ChangeVisitor visit)
     {
         var header = segment.Header;
         if (!segment.IsSignedBy(_signers[^1]))

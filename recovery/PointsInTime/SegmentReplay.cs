@@ -45,11 +45,7 @@ internal static class SegmentReplay
     /// Returns the cluster's newest keys, plus the older encryption keys that restored values still need. A segment holds the keys as they
     /// were at its end, and by then a rotation may have dropped a key that was in use at the requested time.
     /// </summary>
-    private static ClusterKeySet SignersFor(
-        IndexedSnapshot snapshot,
-        IReadOnlyList<ClusterKeySet> sets,
-        CancellationToken cancellationToken
-    )
+    private static SignerSet SignersFor(IndexedSnapshot snapshot, IReadOnlyList<SignerSet> sets, CancellationToken cancellationToken)
     {
         var dropped = sets.SelectMany(set => set.Encryption.All)
             .ExceptBy(

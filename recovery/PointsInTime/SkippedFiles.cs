@@ -15,7 +15,7 @@ internal sealed class SkippedFiles
     public string? Text =>
         _reasons.Count == 0
             ? null
-            : $"skipped {string.Join(", ", _reasons.Take(MostNamed).Select(file => EscapedTerminalLine.Of($"{file.Key} ({file.Value})")))}"
+            : $"skipped {string.Join(", ", _reasons.Take(MostNamed).Select(file => TerminalLine.Of($"{file.Key} ({file.Value})")))}"
                 + (_reasons.Count > MostNamed ? $" and {_reasons.Count - MostNamed} more" : "");
 
     public void Add(string path, string why) => _reasons.TryAdd(path, why);

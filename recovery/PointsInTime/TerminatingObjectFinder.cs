@@ -43,7 +43,7 @@ internal static class TerminatingObjectFinder
         var advice = starts.TryGetValue(path, out var start)
             ? string.Create(CultureInfo.InvariantCulture, $"use --at {start - 1}")
             : "choose a moment before that";
-        return UntrustedTextEscaper.OfLine(
+        return EscapedText.OfLine(
             $"{kind} {Path.GetFileName(path)} is being deleted at the restored moment, since {Rfc3339.Seconds(since)}, "
                 + $"and Kubernetes will finish that. To get it back, {advice}"
         );

@@ -10,7 +10,7 @@ internal sealed class ComponentStopper(RecoveryContext recovery)
     /// <param name="components">The components, in the order to stop them.</param>
     public async Task RunAsync(IReadOnlyList<string> components, IPhaseProgress progress, CancellationToken cancellationToken)
     {
-        var manifests = new StaticPodsStoppedForRecovery(recovery.Paths, recovery.Files);
+        var manifests = new StoppedManifests(recovery.Paths, recovery.Files);
 
         // Repeat until no manifest is left: an agent that was just starting may have rewritten its manifests.
         bool found;

@@ -46,7 +46,7 @@ internal sealed record EtcdDataSummary(WalTail Log, LastEtcdWrite LastWrite, Bac
             var pending = (long)(log.LastIndex - Math.Min(log.LastIndex, log.RecordedCommit));
             var revision = SnapshotFileInspector.ReadDatabase(database, cancellationToken).LastRevision + pending;
             var time = times.Append(cluster?.Status?.RenewedAt).Max();
-            return new(log, new LastEtcdWrite(time, EtcdIdFormatter.ToText(own.ClusterId), revision), cluster?.Spec.Backup);
+            return new(log, new LastEtcdWrite(time, MemberId.ToText(own.ClusterId), revision), cluster?.Spec.Backup);
         }
         catch (Exception e) when (e is IOException or InvalidDataException or UnauthorizedAccessException)
         {

@@ -28,7 +28,7 @@ internal sealed record InPlaceRestoreRecord(
 
     /// <exception cref="CpctlException">The saved file is damaged.</exception>
     public static InPlaceRestoreRecord? TryLoad(NodePaths paths) =>
-        ResumeSettingsFile.TryRead(new QuorumRecoveryFiles(paths).InPlaceRecord, json => new InPlaceRestoreRecord(
+        ResumeSettingsFile.TryRead(new RecoveryFiles(paths).InPlaceRecord, json => new InPlaceRestoreRecord(
             json["backup"]!.GetValue<string>(),
             json["token"]!.GetValue<string>(),
             json["epoch"]!.GetValue<long>(),
@@ -54,7 +54,7 @@ internal sealed record InPlaceRestoreRecord(
         };
         if (Versions is var (kubernetes, etcd))
             (json["kubernetes"], json["etcd"]) = (kubernetes, etcd);
-        AtomicFile.Write(new QuorumRecoveryFiles(paths).InPlaceRecord, json.ToJsonString(), FileModes.Secret);
+        AtomicFile.Write(new RecoveryFiles(paths).InPlaceRecord, json.ToJsonString(), FileModes.Secret);
     }
 
     /// <summary>The error that refuses another restore or recovery while this in-place restore is unfinished.</summary>

@@ -10,7 +10,7 @@ namespace Cpctl.Recovery.Quorum;
 public static class KubeProxyRestart
 {
     /// <returns>A line with a warning if the runtime failed; otherwise empty.</returns>
-    public static async Task<string> RunAsync(ICriClient cri, CancellationToken cancellationToken)
+    public static async Task<string> RunAsync(ICri cri, CancellationToken cancellationToken)
     {
         var labels = new Dictionary<string, string>(StringComparer.Ordinal)
         {

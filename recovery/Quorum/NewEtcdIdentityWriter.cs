@@ -17,8 +17,8 @@ internal sealed class NewEtcdIdentityWriter(RecoveryContext recovery)
         var (member, data) = (recovery.Member, new DataDirectoryValidator(recovery.Paths.EtcdDataDirectory));
         var identity = MemberIdentity.First(member.Name, member.PeerUrl, epoch, member.Token) with
         {
-            ClusterId = EtcdIdFormatter.ToText(member.ClusterId),
-            MemberId = EtcdIdFormatter.ToText(member.MemberId),
+            ClusterId = MemberId.ToText(member.ClusterId),
+            MemberId = MemberId.ToText(member.MemberId),
             HasStarted = true,
             RoomBytes = TemporaryQuotaState.ForRestored(data.ReceivedBytes()),
         };

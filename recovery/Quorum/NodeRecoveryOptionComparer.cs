@@ -17,7 +17,7 @@ internal sealed class NodeRecoveryOptionComparer(NodePaths paths, NodeIdentity n
 {
     public async Task<RecoveryDecision> JudgeAsync(SurvivingMember survivor, BackupSpec? backup, CancellationToken cancellationToken)
     {
-        var (survey, found) = (new NewestBackupFinder(null, node.ClusterId, time), new List<RecoveryBackupCandidate>());
+        var (survey, found) = (new NewestBackupFinder(null, node.ClusterId, time), new List<BackupCandidate>());
         foreach (var destination in backup?.Destinations() ?? [])
         {
             try
@@ -63,7 +63,7 @@ internal sealed class NodeRecoveryOptionComparer(NodePaths paths, NodeIdentity n
         if (s3.CredentialsSecret is not { Name: var name } || S3EnvironmentConnector.HasAccessKey)
             return null;
         using var database = new FileByteSource(new DataDirectoryValidator(paths.EtcdDataDirectory).Database);
-        var keys = ClusterKeySet.TryLoad(paths)?.Encryption ?? throw new InvalidDataException("the node has no encryption keys");
+        var keys = SignerSet.TryLoad(paths)?.Encryption ?? throw new InvalidDataException("the node has no encryption keys");
         return ConfiguredDestinationOpener.CredentialsOf(BackupSecretReader.Find(database, name, keys, cancellationToken), name);
     }
 }

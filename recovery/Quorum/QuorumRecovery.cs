@@ -16,7 +16,7 @@ namespace Cpctl.Recovery.Quorum;
 /// <summary>
 /// <c>cpctl recover quorum</c>: reports the situation and, when confirmed, recovers. Resumes or aborts an unfinished recovery.
 /// </summary>
-public sealed class QuorumRecovery(NodeCommandDependencies services, IUserDialog dialog)
+public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
 {
     private long Epoch => MemberIdentity.TryLoad(services.Paths.MembershipFile)?.Epoch ?? 1;
 
@@ -32,13 +32,8 @@ public sealed class QuorumRecovery(NodeCommandDependencies services, IUserDialog
             throw begun.UnfinishedError();
         if (arguments.Abort)
             return await AbortAsync(record, node, cancellationToken);
-        if (
-            RecoveryAbortMarkerFile.Objection(new QuorumRecoveryFiles(services.Paths), "the recovery", "cpctl recover quorum --abort") is
-            { } givenUp
-        )
-        {
+        if (AbortMarker.Objection(new RecoveryFiles(services.Paths), "the recovery", "cpctl recover quorum --abort") is { } givenUp)
             throw givenUp;
-        }
         var reader = new QuorumObserver(services.Paths, node, etcd.Pool, services.Time);
         var acts = arguments is { Yes: true, DryRun: false };
         if (record is not null && !acts)
@@ -65,7 +60,7 @@ public sealed class QuorumRecovery(NodeCommandDependencies services, IUserDialog
         using var cri = new CriClient(services.Paths.RuntimeSocket, services.Time);
         var sequence = new QuorumRecoverySequence(services, cri, reader);
         return await dialog.ShowAsync(
-            QuorumRecoveryPhaseNames.All,
+            RecoverPhaseNames.All,
             progress => sequence.RunAsync(record, node, progress, cancellationToken),
             cancellationToken
         );
@@ -123,7 +118,7 @@ public sealed class QuorumRecovery(NodeCommandDependencies services, IUserDialog
         try
         {
             if (
-                ClusterKeySet.TryLoad(services.Paths) is { } signers
+                SignerSet.TryLoad(services.Paths) is { } signers
                 && await KmsAvailability.MissingAsync(signers.Encryption, services.Time, cancellationToken) is { } missing
             )
             {
@@ -147,7 +142,7 @@ public sealed class QuorumRecovery(NodeCommandDependencies services, IUserDialog
             );
 
     private string Unfinished(SavedRecoverySettings record) =>
-        EscapedTerminalLine.Of(
+        TerminalLine.Of(
             $"""
             A recovery was started at {Rfc3339.Seconds(
                 record.BegunAt

@@ -15,8 +15,8 @@ internal static class QuorumRecoveryPlanText
         string.Join(
             '\n',
             [
-                EscapedTerminalLine.Of($"The recovery uses this node's disk. {RecoveryOptionText.Loss(options.Chosen!, now)}"),
-                .. RecoveryOptionText.Rejected(options).Select(line => EscapedTerminalLine.Of($"Not used: {line}")),
+                TerminalLine.Of($"The recovery uses this node's disk. {RecoveryOptionText.Loss(options.Chosen!, now)}"),
+                .. RecoveryOptionText.Rejected(options).Select(line => TerminalLine.Of($"Not used: {line}")),
                 .. QuorumRecoveryRule.PausesBackups(options)
                     ?
                     [
@@ -33,7 +33,7 @@ internal static class QuorumRecoveryPlanText
         var log = situation.Log;
         var text = new StringBuilder();
         text.AppendLine(
-            EscapedTerminalLine.Of(
+            TerminalLine.Of(
                 $"etcd has lost its quorum: "
                     + $"{situation.Present.Count} of {situation.Voters.Count} voters are present, {situation.Majority} are needed."
             )
@@ -42,32 +42,32 @@ internal static class QuorumRecoveryPlanText
             var voter in situation.Voters.OrderByDescending(voter => voter.IsThisNode).ThenBy(voter => voter.Name, StringComparer.Ordinal)
         )
         {
-            text.AppendLine(EscapedTerminalLine.Of($"  {voter.Name}: {About(voter, situation)}"));
+            text.AppendLine(TerminalLine.Of($"  {voter.Name}: {About(voter, situation)}"));
         }
 
         foreach (var address in situation.UnknownHosts)
-            text.AppendLine(EscapedTerminalLine.Of($"  {address}: accepts connections but is not in any known member list"));
+            text.AppendLine(TerminalLine.Of($"  {address}: accepts connections but is not in any known member list"));
         text.AppendLine();
         text.AppendLine("recover quorum would make this node's member the only one, with every entry in its log:");
         text.AppendLine(
-            EscapedTerminalLine.Of(
+            TerminalLine.Of(
                 $"  kept      all {log.LastIndex} entries, including the "
                     + $"{log.LastIndex - Math.Min(log.LastIndex, log.RecordedCommit)} after the last one recorded as committed"
             )
         );
         text.AppendLine(
-            EscapedTerminalLine.Of(
+            TerminalLine.Of(
                 $"  lost      writes that were acknowledged but never reached this node, because only the absent voters "
                     + $"had them{(situation.Voters.Count > 3 || situation.OtherSurvivors.Count > 0 ? " or other survivors" : "")}"
             )
         );
         text.AppendLine(
-            EscapedTerminalLine.Of(
+            TerminalLine.Of(
                 $"  etcd      a new cluster with the next epoch; "
-                    + $"the revision rises by at least {RestoredDataDirectoryBuilder.Bump}, and earlier revisions count as compacted"
+                    + $"the revision rises by at least {RestoredDirBuilder.Bump}, and earlier revisions count as compacted"
             )
         );
-        text.AppendLine(EscapedTerminalLine.Of($"  archived  {dataDirectory}, unchanged: `cpctl archive list` shows where"));
+        text.AppendLine(TerminalLine.Of($"  archived  {dataDirectory}, unchanged: `cpctl archive list` shows where"));
         text.AppendLine("  others    old nodes that boot again archive their data and join again by themselves");
         text.AppendLine(
             "The API server of this node stops during the recovery. "
@@ -90,8 +90,8 @@ internal static class QuorumRecoveryPlanText
             situation.Absent.Count == 0
                 ? "this is"
                 : $"{string.Join(" and ", situation.Absent)} {(situation.Absent.Count == 1 ? "is" : "are")} off permanently and this is";
-        text.AppendLine(EscapedTerminalLine.Of($"Nothing was changed. When {condition} what you want, run:"));
-        text.Append(EscapedTerminalLine.Of($"  {QuorumRecoveryRule.Command(situation)}"));
+        text.AppendLine(TerminalLine.Of($"Nothing was changed. When {condition} what you want, run:"));
+        text.Append(TerminalLine.Of($"  {QuorumRecoveryRule.Command(situation)}"));
         return text.ToString();
     }
 

@@ -13,7 +13,7 @@ namespace Cpctl.Recovery.Quorum;
 /// The phases that take a node whose etcd has lost its quorum to a serving single-node control plane. Rerunning resumes after an
 /// interruption at any point.
 /// </summary>
-internal sealed class QuorumRecoverySequence(NodeCommandDependencies services, ICriClient cri, QuorumObserver reader)
+internal sealed class QuorumRecoverySequence(NodeServices services, ICri cri, QuorumObserver reader)
 {
     /// <returns>The message for the user.</returns>
     public async Task<string> RunAsync(
@@ -27,7 +27,7 @@ internal sealed class QuorumRecoverySequence(NodeCommandDependencies services, I
         var recovery = new RecoveryContext(record.Token, node, journal, services.Paths, services.Host, cri, services.Time);
         await new PhaseRunner(journal, progress).RunAsync(
             [
-                new QuorumRecoveryPreflightPhase(recovery, record, CheckAsync),
+                new PreflightPhase(recovery, record, CheckAsync),
                 new StopStaticPodsPhase(recovery),
                 new CopyEtcdDataPhase(recovery),
                 new ReplayWalPhase(recovery),
@@ -47,10 +47,10 @@ internal sealed class QuorumRecoverySequence(NodeCommandDependencies services, I
     private string Result(NodeIdentity node, SavedRecoverySettings record, PhaseJournal journal)
     {
         var ours = journal.Entries.Where(entry => entry.Time >= record.BegunAt).ToList();
-        var log = ours.LastOrDefault(entry => entry is { Phase: QuorumRecoveryPhaseNames.Copy, Step: not null })?.Detail;
-        var data = ours.LastOrDefault(entry => entry is { Phase: QuorumRecoveryPhaseNames.Data, Step: "built" })?.Detail;
-        var before = ours.LastOrDefault(entry => entry is { Phase: QuorumRecoveryPhaseNames.Data, Step: "archived" })?.Detail;
-        return EscapedTerminalLine.Of(
+        var log = ours.LastOrDefault(entry => entry is { Phase: RecoverPhaseNames.Copy, Step: not null })?.Detail;
+        var data = ours.LastOrDefault(entry => entry is { Phase: RecoverPhaseNames.Data, Step: "built" })?.Detail;
+        var before = ours.LastOrDefault(entry => entry is { Phase: RecoverPhaseNames.Data, Step: "archived" })?.Detail;
+        return TerminalLine.Of(
             $"""
 
             The API server serves again, on {node.Name} alone.

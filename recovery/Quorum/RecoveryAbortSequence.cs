@@ -7,7 +7,7 @@ using Cpctl.Recovery.Quorum.Phases;
 namespace Cpctl.Recovery.Quorum;
 
 /// <summary>Aborts an unfinished recovery or in-place restore on a node.</summary>
-internal sealed class RecoveryAbortSequence(NodeCommandDependencies services, NodeIdentity node, IUserDialog dialog)
+internal sealed class RecoveryAbortSequence(NodeServices services, NodeIdentity node, IUserDialog dialog)
 {
     /// <param name="token">The --initial-cluster-token of the new etcd that the aborted operation was building.</param>
     /// <param name="abort">Performs the abort; refuses when it is too late.</param>

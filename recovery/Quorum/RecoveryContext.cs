@@ -21,7 +21,7 @@ internal sealed class RecoveryContext(
     PhaseJournal journal,
     NodePaths paths,
     IHost host,
-    ICriClient cri,
+    ICri cri,
     TimeProvider time
 )
 {
@@ -31,9 +31,9 @@ internal sealed class RecoveryContext(
 
     public NodePaths Paths { get; } = paths;
 
-    public QuorumRecoveryFiles Files { get; } = new(paths);
+    public RecoveryFiles Files { get; } = new(paths);
 
-    public ICriClient Cri { get; } = cri;
+    public ICri Cri { get; } = cri;
 
     public TimeProvider Time { get; } = time;
 
@@ -54,16 +54,13 @@ internal sealed class RecoveryContext(
     public StaticPodStopper Stop => new(Cri, Node.Name, Polling);
 
     /// <param name="pods">Name prefixes of the pods whose logs are quoted in the error if the wait fails.</param>
-    public KubeletConditionWaiter Wait(params string[] pods) => new(new NodeCommandDependencies(Time, host, Paths), Cri, Polling, pods);
+    public KubeletConditionWaiter Wait(params string[] pods) => new(new NodeServices(Time, host, Paths), Cri, Polling, pods);
 
     public void Record(string phase, string step, string? detail) => Journal.Append(phase, step, PhaseJournalState.Done, detail);
 
     /// <summary>Describes the state of a component's pod, which a phase waits for.</summary>
     public Task<string> DescribeAsync(string component, CancellationToken cancellationToken) =>
-        Pods.DescribeAsync(
-            new StaticPodsStoppedForRecovery(Paths, Files).PodsOf(component) is [.., var pod] ? pod : component,
-            cancellationToken
-        );
+        Pods.DescribeAsync(new StoppedManifests(Paths, Files).PodsOf(component) is [.., var pod] ? pod : component, cancellationToken);
 
     /// <summary>Checks that etcd has stopped, before the node's data is moved.</summary>
     /// <exception cref="CpctlException">Exit code 1: an etcd is using the data.</exception>

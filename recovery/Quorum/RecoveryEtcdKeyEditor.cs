@@ -37,7 +37,7 @@ internal sealed class RecoveryEtcdKeyEditor(RestoredMember member, long epoch, b
             stored["status"] = status = [];
         status["etcd"] = new JsonObject
         {
-            ["clusterId"] = EtcdIdFormatter.ToText(first.ClusterId),
+            ["clusterId"] = MemberId.ToText(first.ClusterId),
             ["epoch"] = newEpoch,
             ["members"] = new JsonArray(),
             ["alarms"] = new JsonArray(),

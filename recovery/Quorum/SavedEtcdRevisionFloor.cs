@@ -23,9 +23,9 @@ internal static class SavedEtcdRevisionFloor
         try
         {
             var facts = await Task.Run(() => ControlPlaneInSnapshot.Read(database, cancellationToken), cancellationToken);
-            if (ClusterKeySet.TryLoad(recovery.Paths) is not { } signers)
+            if (SignerSet.TryLoad(recovery.Paths) is not { } signers)
                 return;
-            var floor = await new EtcdRevisionFloorReader([signers], database, recovery.Time, warn).ReadAsync(
+            var floor = await new RevisionFloorReader([signers], database, recovery.Time, warn).ReadAsync(
                 new(facts.Epoch, 0),
                 [facts.ControlPlane.Spec.Backup],
                 cancellationToken
@@ -40,9 +40,9 @@ internal static class SavedEtcdRevisionFloor
         }
     }
 
-    public static EtcdRevisionFloor Load(QuorumRecoveryFiles files) =>
-        ResumeSettingsFile.TryRead(files.Floor, json => new EtcdRevisionFloor(
+    public static RevisionFloor Load(RecoveryFiles files) =>
+        ResumeSettingsFile.TryRead(files.Floor, json => new RevisionFloor(
             json["epoch"]!.GetValue<long>(),
             json["revision"]!.GetValue<long>()
-        )) ?? EtcdRevisionFloor.None;
+        )) ?? RevisionFloor.None;
 }

@@ -29,7 +29,7 @@ internal static class WalReplayEtcd
     public static string Manifest(string manifest, string data)
     {
         if (
-            YamlJsonConverter.Read(manifest)?["spec"] is not JsonObject spec
+            Yaml.Read(manifest)?["spec"] is not JsonObject spec
             || spec["containers"]?[0] is not JsonObject etcd
             || etcd["command"] is not JsonArray arguments
         )

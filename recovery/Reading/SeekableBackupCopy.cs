@@ -31,12 +31,9 @@ internal sealed class SeekableBackupCopy(BackupOpenDependencies access, Director
         try
         {
             await using var input = Open(path);
-            if (!input.CanSeek || path == ClusterConfigFileLoader.StandardInput)
+            if (!input.CanSeek || path == ConfigFile.StandardInput)
             {
-                seekable = Path.Combine(
-                    directory.FullName,
-                    path == ClusterConfigFileLoader.StandardInput ? "standard-input" : Path.GetFileName(path)
-                );
+                seekable = Path.Combine(directory.FullName, path == ConfigFile.StandardInput ? "standard-input" : Path.GetFileName(path));
                 await CopyAsync(input, seekable, path, cancellationToken);
             }
         }
@@ -50,7 +47,7 @@ internal sealed class SeekableBackupCopy(BackupOpenDependencies access, Director
 
     private Stream Open(string path)
     {
-        if (path != ClusterConfigFileLoader.StandardInput)
+        if (path != ConfigFile.StandardInput)
             return new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
         return access.OpenInput?.Invoke()
             ?? throw new CpctlException(

@@ -13,7 +13,7 @@ namespace Cpctl.Recovery.Rehearsal;
 /// <param name="rehearse">Rehearses a spec on this node, and returns the findings.</param>
 public sealed class RehearsalAgent(
     AgentControllerContext context,
-    Func<ControlPlaneSpec, CancellationToken, Task<IReadOnlyList<UpgradeRehearsalFinding>>> rehearse,
+    Func<ControlPlaneSpec, CancellationToken, Task<IReadOnlyList<RehearsalFinding>>> rehearse,
     TimeProvider time
 ) : IController
 {
@@ -51,7 +51,7 @@ public sealed class RehearsalAgent(
         var seen = stored.Metadata.ResourceVersion;
 
         // A rehearsal runs within one call of this method, so one that the status still shows as running here was interrupted.
-        if (status.Upgrade?.Rehearsal is { Phase: UpgradeRehearsalPhases.Running } lost && lost.Node == node)
+        if (status.Upgrade?.Rehearsal is { Phase: RehearsalPhases.Running } lost && lost.Node == node)
         {
             await ReportAsync(RehearsalStatusWriter.Failed(lost, "the agent was interrupted", now), seen, cancellationToken);
             return;
@@ -65,7 +65,7 @@ public sealed class RehearsalAgent(
 
         // Keep the reason of the last failure, so that it stays visible during the next attempt.
         var begun = RehearsalStatusWriter.Begun(candidate, status.Version, node, now);
-        begun.Message = UpgradeRehearsalGate.Latest(controlPlane, candidate, now)?.Message;
+        begun.Message = RehearsalHold.Latest(controlPlane, candidate, now)?.Message;
         var failures = _failures.Hash == begun.SpecHash ? _failures.Count : 0;
         var isLeader = status.Etcd?.Members is { Count: > 1 } members && members.Any(member => member.IsLeader && member.Name == node);
         var delay = (failures > 0 ? Backoff.Delay(failures - 1, Pause, Limit) : TimeSpan.Zero) + (isLeader ? Pause : TimeSpan.Zero);
@@ -76,8 +76,8 @@ public sealed class RehearsalAgent(
         if (!await RehearsalStatusWriter.WriteAsync(context.Client, begun, seen, cancellationToken))
             return;
         var result = await RehearseAsync(candidate, begun, cancellationToken);
-        if (result.Phase == UpgradeRehearsalPhases.Failed && failures + 1 >= MostFailures && candidate.Upgrade?.Rehearse != true)
-            result.Phase = UpgradeRehearsalPhases.Skipped;
+        if (result.Phase == RehearsalPhases.Failed && failures + 1 >= MostFailures && candidate.Upgrade?.Rehearse != true)
+            result.Phase = RehearsalPhases.Skipped;
         await ReportAsync(result, seen: null, cancellationToken);
     }
 
@@ -86,26 +86,20 @@ public sealed class RehearsalAgent(
     /// </summary>
     private static ControlPlaneSpec? Due(ControlPlane controlPlane, DateTimeOffset now)
     {
-        var isTaken =
-            controlPlane.Status?.Upgrade?.Rehearsal is { Phase: UpgradeRehearsalPhases.Running } other && now - other.StartedAt < Limit;
-        if (isTaken || UpgradeRehearsalGate.HeldVersion(controlPlane) is not { } version)
+        var isTaken = controlPlane.Status?.Upgrade?.Rehearsal is { Phase: RehearsalPhases.Running } other && now - other.StartedAt < Limit;
+        if (isTaken || RehearsalHold.HeldVersion(controlPlane) is not { } version)
             return null;
 
         // Wait until the operator has seen the latest spec: just after an edit, its status still describes the previous spec.
-        var candidate = UpgradeRehearsalGate.Candidate(controlPlane, version);
+        var candidate = RehearsalHold.Candidate(controlPlane, version);
         return
             RolloutReportBuilder.PendingGeneration(controlPlane) is not null
-            || UpgradeRehearsalGate.Latest(controlPlane, candidate, now)?.Phase
-                is not (null or UpgradeRehearsalPhases.Running or UpgradeRehearsalPhases.Failed)
+            || RehearsalHold.Latest(controlPlane, candidate, now)?.Phase is not (null or RehearsalPhases.Running or RehearsalPhases.Failed)
             ? null
             : candidate;
     }
 
-    private async Task<UpgradeRehearsalStatus> RehearseAsync(
-        ControlPlaneSpec spec,
-        UpgradeRehearsalStatus begun,
-        CancellationToken cancellationToken
-    )
+    private async Task<RehearsalStatus> RehearseAsync(ControlPlaneSpec spec, RehearsalStatus begun, CancellationToken cancellationToken)
     {
         using var deadline = new CancellationTokenSource(Limit, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, deadline.Token);
@@ -120,12 +114,12 @@ public sealed class RehearsalAgent(
         }
     }
 
-    private async Task ReportAsync(UpgradeRehearsalStatus result, string? seen, CancellationToken cancellationToken)
+    private async Task ReportAsync(RehearsalStatus result, string? seen, CancellationToken cancellationToken)
     {
         _dueSince = null;
         if (!await RehearsalStatusWriter.WriteAsync(context.Client, result, seen, cancellationToken))
             return;
         var before = _failures.Hash == result.SpecHash ? _failures.Count : 0;
-        _failures = (result.SpecHash, result.Phase == UpgradeRehearsalPhases.Failed ? before + 1 : 0);
+        _failures = (result.SpecHash, result.Phase == RehearsalPhases.Failed ? before + 1 : 0);
     }
 }

@@ -47,7 +47,7 @@ internal static class RehearsalComparison
         }
 
         var (old, next) = (control.Before, candidate.Before);
-        List<UpgradeRehearsalFinding> findings =
+        List<RehearsalFinding> findings =
         [
             .. Rollouts(control, candidate),
             .. Invalid(old, next),
@@ -64,13 +64,13 @@ internal static class RehearsalComparison
             $"validation and defaults beyond a sample of {sampled} of {all} objects, chosen by kind and by the fields that they set",
         ];
         if (old.Unreadable.Count > 0)
-            gaps.Add($"kinds that the present release can't list on a copy either: {NameListFormatter.Of(old.Unreadable.Keys)}");
+            gaps.Add($"kinds that the present release can't list on a copy either: {NameList.Of(old.Unreadable.Keys)}");
         if (control.Unsettled is { } late)
             gaps.Add($"all that the present release's controllers would do, because {late}");
         return new(from, version, [.. findings.OrderByDescending(one => one.Harmful)], gaps);
     }
 
-    private static IEnumerable<UpgradeRehearsalFinding> Rollouts(ClusterCopyObservation control, ClusterCopyObservation candidate)
+    private static IEnumerable<RehearsalFinding> Rollouts(ClusterCopyObservation control, ClusterCopyObservation candidate)
     {
         var (old, next) = (control.Before.Workloads, candidate.Before.Workloads);
         var pods = next.Pods.Values.ToLookup(pod => pod.Owner, pod => pod.Name.Name);
@@ -79,7 +79,7 @@ internal static class RehearsalComparison
             from owner in rolling
             let replaces = pods[owner].Any() && !next.Workloads[owner].IsOnDelete
             let message = replaces
-                ? $"it would roll out, and its pods would be replaced: {NameListFormatter.Of(pods[owner])}"
+                ? $"it would roll out, and its pods would be replaced: {NameList.Of(pods[owner])}"
                 : "it would get a new revision, but no pod would be replaced now"
             select Finding("Rollout", replaces, $"{owner}", message);
 
@@ -89,11 +89,11 @@ internal static class RehearsalComparison
             from pod in next.Deleted(candidate.After)
             where !known.Contains(pod.Owner)
             group pod.Name.Name by pod.Owner into deleted
-            select Finding("PodsDeleted", harmful: true, $"{deleted.Key}", $"these pods would be deleted: {NameListFormatter.Of(deleted)}")
+            select Finding("PodsDeleted", harmful: true, $"{deleted.Key}", $"these pods would be deleted: {NameList.Of(deleted)}")
         );
     }
 
-    private static IEnumerable<UpgradeRehearsalFinding> Invalid(ClusterCopyContentSummary old, ClusterCopyContentSummary next)
+    private static IEnumerable<RehearsalFinding> Invalid(ClusterCopyContentSummary old, ClusterCopyContentSummary next)
     {
         var unreadable =
             from kind in next.Unreadable
@@ -108,18 +108,17 @@ internal static class RehearsalComparison
         );
     }
 
-    private static IEnumerable<UpgradeRehearsalFinding> RemovedApis(ClusterCopyContentSummary old, ClusterCopyContentSummary next) =>
+    private static IEnumerable<RehearsalFinding> RemovedApis(ClusterCopyContentSummary old, ClusterCopyContentSummary next) =>
         from api in old.Apis.ExceptBy(next.Apis.Select(one => (one.Id, one.Version)), one => (one.Id, one.Version))
         // Count no objects as lost if the kind has only moved to another API group.
         let lost = next.Apis.Any(one => one.Plural == api.Plural) ? 0 : old.Counts.GetValueOrDefault(api.Id)
         let written = old.Written.GetValueOrDefault((api.Id, api.ApiVersion)) ?? []
         let message = lost > 0 ? $"the kind is no longer served, and its stored objects ({lost}) would be out of reach"
-        : written.Count > 0
-            ? $"it is no longer served, and clients wrote these objects with it: {NameListFormatter.Of(written.Select(Short))}"
+        : written.Count > 0 ? $"it is no longer served, and clients wrote these objects with it: {NameList.Of(written.Select(Short))}"
         : "it is no longer served; no object shows that a client writes it"
         select Finding("ApiRemoved", lost + written.Count > 0, $"{api.ApiVersion} {api.Plural}", message);
 
-    private static IEnumerable<UpgradeRehearsalFinding> NodeKeys(
+    private static IEnumerable<RehearsalFinding> NodeKeys(
         (ReleaseVersion Newer, ReleaseVersion Older)? step,
         ClusterCopyObservation control,
         ClusterCopyObservation candidate
@@ -138,14 +137,14 @@ internal static class RehearsalComparison
     /// <summary>
     /// Finds changed defaults. Skips samples that were rewritten, as an API server does to its own roles and flow schemas at start.
     /// </summary>
-    private static IEnumerable<UpgradeRehearsalFinding> Defaults(ClusterCopyContentSummary old, ClusterCopyContentSummary next) =>
+    private static IEnumerable<RehearsalFinding> Defaults(ClusterCopyContentSummary old, ClusterCopyContentSummary next) =>
         from sample in old.Samples.Values
         let other = next.Samples.GetValueOrDefault(sample.Name) ?? sample
         where other.Kind.Version == sample.Kind.Version
         where other.Text("metadata", "resourceVersion") == sample.Text("metadata", "resourceVersion")
-        from change in RestoredObjectComparer.Walk("", sample.Json, other.Json)
+        from change in ObjectComparison.Walk("", sample.Json, other.Json)
         where !(IsEmpty(change.Past) && IsEmpty(change.Live))
-        let values = $"{RestoredObjectComparer.Show(other, change.Live)} instead of {RestoredObjectComparer.Show(sample, change.Past)}"
+        let values = $"{ObjectComparison.Show(other, change.Live)} instead of {ObjectComparison.Show(sample, change.Past)}"
         group $"it reads as {values}, for example in {Short(sample.Name)}" by $"{sample.Kind.Id} {WithoutIndexes(change.Path)}" into alike
         select Finding("DefaultChanged", harmful: false, alike.Key, alike.First());
 
@@ -155,7 +154,7 @@ internal static class RehearsalComparison
 
     private static string Short(ObjectName name) => name.Namespace is null ? name.Name : $"{name.Namespace}/{name.Name}";
 
-    private static UpgradeRehearsalFinding Finding(string kind, bool harmful, string subject, string message) =>
+    private static RehearsalFinding Finding(string kind, bool harmful, string subject, string message) =>
         new()
         {
             Kind = kind,

@@ -8,7 +8,7 @@ namespace Cpctl.Recovery.Rehearsal;
 public sealed record RehearsalReport(
     string From,
     string Version,
-    IReadOnlyList<UpgradeRehearsalFinding> Findings,
+    IReadOnlyList<RehearsalFinding> Findings,
     IReadOnlyList<string> NotRehearsed
 )
 {

@@ -24,9 +24,7 @@ public static class RehearsalReportText
         }
 
         lines.AddRange(["", "Not rehearsed:", .. report.NotRehearsed.Select(gap => $"  {gap}")]);
-        return string.Concat(
-            lines.Select(line => UntrustedTextEscaper.OfLines(line.Replace("\n", "\n    ", StringComparison.Ordinal)) + "\n")
-        );
+        return string.Concat(lines.Select(line => EscapedText.OfLines(line.Replace("\n", "\n    ", StringComparison.Ordinal)) + "\n"));
     }
 
     private static string Title(string kind) =>

@@ -7,7 +7,7 @@ namespace Cpctl.Recovery.Rehearsal;
 /// <summary>The input of <see cref="UpgradeRehearsal"/>.</summary>
 /// <param name="Services">The control-plane node on which the copies run, as root. Its current settings are the baseline.</param>
 /// <param name="Version">The Kubernetes release to rehearse, such as v1.34.3.</param>
-public sealed record RehearsalRequest(NodeCommandDependencies Services, string Version)
+public sealed record RehearsalRequest(NodeServices Services, string Version)
 {
     /// <summary>The spec to rehearse, with defaults applied; null to use the cluster's spec. Ignored in a kubeadm cluster.</summary>
     public ControlPlaneSpec? Spec { get; init; }

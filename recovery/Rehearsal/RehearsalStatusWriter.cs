@@ -13,40 +13,36 @@ public static class RehearsalStatusWriter
     private const int MostNamed = 3;
     private const int LongestMessage = 500;
 
-    public static UpgradeRehearsalStatus Begun(ControlPlaneSpec candidate, string? from, string? node, DateTimeOffset now) =>
+    public static RehearsalStatus Begun(ControlPlaneSpec candidate, string? from, string? node, DateTimeOffset now) =>
         new()
         {
             Version = candidate.Version,
             From = from ?? "",
-            SpecHash = UpgradeRehearsalGate.Hash(candidate),
-            Phase = UpgradeRehearsalPhases.Running,
+            SpecHash = RehearsalHold.Hash(candidate),
+            Phase = RehearsalPhases.Running,
             Node = node,
             StartedAt = Rfc3339.WholeSecond(now),
         };
 
     /// <summary>Returns the status of a finished rehearsal. It keeps only the first findings, the harmful ones before the others.</summary>
-    public static UpgradeRehearsalStatus Finished(
-        UpgradeRehearsalStatus begun,
-        IReadOnlyList<UpgradeRehearsalFinding> findings,
-        DateTimeOffset now
-    )
+    public static RehearsalStatus Finished(RehearsalStatus begun, IReadOnlyList<RehearsalFinding> findings, DateTimeOffset now)
     {
         var harm = findings.Where(finding => finding.Harmful).Select(finding => Cut($"{finding.Object}: {finding.Message}")).ToList();
         var more = harm.Count > MostNamed ? $"; and {harm.Count - MostNamed} more" : "";
         var kept = findings.OrderByDescending(finding => finding.Harmful).Take(MostFindings);
         return begun with
         {
-            Phase = harm.Count > 0 ? UpgradeRehearsalPhases.Harmful : UpgradeRehearsalPhases.Passed,
+            Phase = harm.Count > 0 ? RehearsalPhases.Harmful : RehearsalPhases.Passed,
             FinishedAt = Rfc3339.WholeSecond(now),
             Message = harm.Count > 0 ? string.Join("; ", harm.Take(MostNamed)) + more : "the rehearsal found no harm",
             Findings = [.. kept.Select(finding => finding with { Message = Cut(finding.Message) })],
         };
     }
 
-    internal static UpgradeRehearsalStatus Failed(UpgradeRehearsalStatus begun, string why, DateTimeOffset now) =>
+    internal static RehearsalStatus Failed(RehearsalStatus begun, string why, DateTimeOffset now) =>
         begun with
         {
-            Phase = UpgradeRehearsalPhases.Failed,
+            Phase = RehearsalPhases.Failed,
             FinishedAt = Rfc3339.WholeSecond(now),
             Message = Cut($"on {begun.Node}, {why}"),
         };
@@ -55,12 +51,12 @@ public static class RehearsalStatusWriter
     /// <returns>False if the ControlPlane has changed since then.</returns>
     public static async Task<bool> WriteAsync(
         IKubernetesClient client,
-        UpgradeRehearsalStatus status,
+        RehearsalStatus status,
         string? seen,
         CancellationToken cancellationToken
     )
     {
-        var json = MergePatchValue.Whole(status, ApiJson.Default.UpgradeRehearsalStatus);
+        var json = MergePatchValue.Whole(status, ApiJson.Default.RehearsalStatus);
         var patch = new JsonObject { ["status"] = new JsonObject { ["upgrade"] = new JsonObject { ["rehearsal"] = json } } };
         if (seen is not null)
             patch["metadata"] = new JsonObject { ["resourceVersion"] = seen };

@@ -76,8 +76,8 @@ public static class UpgradeRehearsal
             : NodeEtcdAccess.Open(kubeadm.EtcdClient, kubeadm.EtcdServers);
         var node = kubeadm is null ? NodeIdentity.TryLoad(paths) : null;
         var (control, candidate) = kubeadm is null
-            ? ClusterCopySettings.OfCpctl(request, node!, version)
-            : ClusterCopySettings.OfKubeadm(kubeadm, version);
+            ? CopySettings.OfCpctl(request, node!, version)
+            : CopySettings.OfKubeadm(kubeadm, version);
         using var cri = new CriClient(paths.WithRuntime(kubeadm?.RuntimeSocket ?? node?.RuntimeSocket).RuntimeSocket, time);
         foreach (var pod in candidate.Pods.Values.Concat(control.Pods.Values))
             await PullAsync(cri, paths, pod.Image, progress, cancellationToken);
@@ -85,7 +85,7 @@ public static class UpgradeRehearsal
         var name = kubeadm?.Name ?? node!.Name;
         var source = SnapshotMemberSelector.Choose(await etcd.ObserveQuorumAsync(cancellationToken), name)!;
         var files = new DrillFiles(paths, DrillPurpose.Rehearsal);
-        var (pods, firewall, gate) = (new DrillPodRunner(paths, files, cri, time), new DrillFirewall(paths, time), new Lock());
+        var (pods, firewall, gate) = (new DrillPods(paths, files, cri, time), new DrillFirewall(paths, time), new Lock());
         var snapshot = Path.Combine(files.Directory, "snapshot.db");
         var drill = new Drill(paths, (name, "127.0.0.1"), cri, time, NullLogger.Instance, DrillPurpose.Rehearsal);
         var observed = await drill.WithinAsync((3 * source.Status!.DbSize) + SecondLogs, RunBothAsync, cancellationToken);
@@ -115,11 +115,11 @@ public static class UpgradeRehearsal
             return await Task.WhenAll(present, RunCopyAsync("candidate", candidate, second, memory));
         }
 
-        Task<ClusterCopyObservation> RunCopyAsync(string role, ClusterCopySettings settings, DrillPorts ports, RehearsalMemoryPlan memory)
+        Task<ClusterCopyObservation> RunCopyAsync(string role, CopySettings settings, DrillPorts ports, RehearsalMemoryPlan memory)
         {
             var token = $"{role}-{RandomNumberGenerator.GetHexString(8, lowercase: true)}";
-            var copy = new ClusterCopyPodBuilder(settings, token, files, ports, firewall.Marker, memory.BytesPerCopy);
-            return new ClusterCopyRunner(copy, pods, paths, time, Report).RunAsync(snapshot, cancellationToken);
+            var copy = new CopyPods(settings, token, files, ports, firewall.Marker, memory.BytesPerCopy);
+            return new RehearsalCopy(copy, pods, paths, time, Report).RunAsync(snapshot, cancellationToken);
 
             void Report(string text)
             {
@@ -135,9 +135,9 @@ public static class UpgradeRehearsal
     private static void IssueCertificates(DrillFiles files, TimeProvider time)
     {
         var settings = new PkiSettings { Endpoint = $"127.0.0.1:{ComponentPorts.FirstOfDrills}" };
-        var signers = ClusterKeySet.Create(settings, time);
+        var signers = SignerSet.Create(settings, time);
         var node = new NodeIdentity("rehearsal", "127.0.0.1", NodeRole.ControlPlane, signers.ClusterId, settings.Endpoint);
-        NodeCredentialWriter.EnsureControlPlane(signers, settings, node, files.Node, time);
+        NodeCredentials.EnsureControlPlane(signers, settings, node, files.Node, time);
     }
 
     private static async Task PullAsync(
@@ -167,12 +167,10 @@ public static class UpgradeRehearsal
         }
     }
 
-    private static IEnumerable<string> NotRehearsed(ClusterCopySettings candidate) =>
+    private static IEnumerable<string> NotRehearsed(CopySettings candidate) =>
         [
             "audit, authentication and authorization webhooks, OIDC issuers, cloud providers and volumes",
             "the controllers for node lifecycle, taint eviction, pod garbage collection, CronJobs and finished Jobs",
-            .. ClusterCopyPodBuilder
-                .DroppedFlags.Where(candidate.Pods[ComponentNames.ApiServer].Flags.Contains)
-                .Select(flag => $"the flag --{flag}"),
+            .. CopyPods.DroppedFlags.Where(candidate.Pods[ComponentNames.ApiServer].Flags.Contains).Select(flag => $"the flag --{flag}"),
         ];
 }

@@ -26,7 +26,7 @@ public sealed class DisruptionLockRunner(
     /// </summary>
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(12);
 
-    private readonly DisruptionGateClient _gate = new(store, time);
+    private readonly GateClient _gate = new(store, time);
 
     public DisruptionApiInputs Facts { get; init; } = DisruptionApiInputs.None;
 
@@ -38,12 +38,7 @@ public sealed class DisruptionLockRunner(
     /// planned. The operation that held the lock during the wait may have changed either.
     /// </summary>
     /// <returns>False if the step must be planned again.</returns>
-    public async Task<bool> TryRunAsync(
-        DisruptionRequest claim,
-        EtcdClusterView planned,
-        Func<Task> step,
-        CancellationToken cancellationToken
-    )
+    public async Task<bool> TryRunAsync(DisruptionRequest claim, ClusterView planned, Func<Task> step, CancellationToken cancellationToken)
     {
         var isCurrent = false;
         await RunAsync(claim, RunIfCurrentAsync, cancellationToken);
@@ -65,10 +60,7 @@ public sealed class DisruptionLockRunner(
         string? told = null;
         while (await _gate.AskAsync(claim, endpoints, Facts, cancellationToken) is { IsAllowed: false } refusal && !IsUnderWay)
         {
-            if (
-                refusal.Rule is not (DisruptionDenialReason.GrantHeld or DisruptionDenialReason.Other)
-                || time.GetElapsedTime(since) >= Limit
-            )
+            if (refusal.Rule is not (DisruptionBlocker.GrantHeld or DisruptionBlocker.Other) || time.GetElapsedTime(since) >= Limit)
             {
                 await _gate.ReleaseAsync(claim, endpoints, cancellationToken);
                 throw new CpctlException(
@@ -80,7 +72,7 @@ public sealed class DisruptionLockRunner(
             }
 
             if (told != refusal.Reason)
-                await report(EscapedTerminalLine.Of($"waiting: {refusal.Reason}"));
+                await report(TerminalLine.Of($"waiting: {refusal.Reason}"));
             told = refusal.Reason;
             await Task.Delay(Poll, time, cancellationToken);
         }

@@ -14,7 +14,7 @@ namespace Cpctl.Recovery.Repair;
 /// members and the operator also disarms the NOSPACE alarm, so the work goes on if this command ends early.
 /// </summary>
 /// <param name="report">Prints one line of progress.</param>
-public sealed class EtcdQuotaIncreaseRequester(NodeCommandDependencies services, Func<string, Task> report)
+public sealed class EtcdQuotaIncreaseRequester(NodeServices services, Func<string, Task> report)
 {
     private static readonly TimeSpan LimitForEachMember = TimeSpan.FromMinutes(5);
 
@@ -46,7 +46,7 @@ public sealed class EtcdQuotaIncreaseRequester(NodeCommandDependencies services,
         if (dryRun)
             return;
 
-        var role = new TemporaryQuotaRequest(quota, services.Time.GetUtcNow() + keep).RoleName;
+        var role = new RoomRequest(quota, services.Time.GetUtcNow() + keep).RoleName;
         var leader = etcd.Pool.At(view.Leader!.Info.ClientUrl!);
         if (!room.Requests.Any(request => request.RoleName == role))
             await EtcdErrorTranslator.ExplainAsync(() => leader.AddRoleAsync(role, cancellationToken));

@@ -15,7 +15,7 @@ namespace Cpctl.Recovery.Repair;
 /// each step.
 /// </summary>
 /// <param name="report">Prints one line for each action that was taken, or would be in a dry run.</param>
-public sealed class MemberMaintenance(NodeCommandDependencies services, Func<string, Task> report)
+public sealed class MemberMaintenance(NodeServices services, Func<string, Task> report)
 {
     /// <param name="names">The members to defragment; all voters when empty.</param>
     public async Task DefragmentAsync(IReadOnlyCollection<string> names, bool dryRun, CancellationToken cancellationToken)
@@ -34,16 +34,11 @@ public sealed class MemberMaintenance(NodeCommandDependencies services, Func<str
                 return;
             }
 
-            var step = DefragmentationPlanner.Next(view, [.. view.Voters.Where(member => left.Contains(member.Id))], Holes);
+            var step = Defragmentation.Next(view, [.. view.Voters.Where(member => left.Contains(member.Id))], Holes);
             if (step is null)
                 break;
-            var hasRun = await new DisruptionLockRunner(
-                new EtcdDisruptionGateStore(etcd.Pool),
-                view.ClientUrls,
-                services.Time,
-                report
-            ).TryRunAsync(
-                DefragmentationPlanner.ClaimOf(step, view, claimant)!,
+            var hasRun = await new DisruptionLockRunner(new EtcdGateStore(etcd.Pool), view.ClientUrls, services.Time, report).TryRunAsync(
+                Defragmentation.ClaimOf(step, view, claimant)!,
                 view,
                 () => DoAsync(etcd, view, step, cancellationToken),
                 cancellationToken
@@ -102,7 +97,7 @@ public sealed class MemberMaintenance(NodeCommandDependencies services, Func<str
             }
 
             await SayAsync(
-                $"alarm {alarm.Kind} of {view.Find(alarm.MemberId)?.Info.Display ?? EtcdIdFormatter.ToText(alarm.MemberId)} "
+                $"alarm {alarm.Kind} of {view.Find(alarm.MemberId)?.Info.Display ?? MemberId.ToText(alarm.MemberId)} "
                     + $"{(dryRun ? "would be disarmed" : "disarmed; etcd raises it again at the next write if the database is still full")}"
             );
         }
@@ -111,7 +106,7 @@ public sealed class MemberMaintenance(NodeCommandDependencies services, Func<str
             await SayAsync($"no alarms");
     }
 
-    private static IReadOnlyList<ObservedMember> Named(EtcdClusterView view, IReadOnlyCollection<string> names)
+    private static IReadOnlyList<ObservedMember> Named(ClusterView view, IReadOnlyCollection<string> names)
     {
         var unknown = names.Where(name => !view.Members.Any(member => Is(member, name))).ToList();
         if (unknown.Count > 0)
@@ -127,9 +122,9 @@ public sealed class MemberMaintenance(NodeCommandDependencies services, Func<str
         return [.. view.Members.Where(member => names.Count == 0 ? member.IsVoter : names.Any(name => Is(member, name)))];
     }
 
-    private static bool Is(ObservedMember member, string name) => member.Info.Name == name || EtcdIdFormatter.ToText(member.Id) == name;
+    private static bool Is(ObservedMember member, string name) => member.Info.Name == name || MemberId.ToText(member.Id) == name;
 
-    private async Task SayPlanAsync(EtcdClusterView view, HashSet<ulong> members)
+    private async Task SayPlanAsync(ClusterView view, HashSet<ulong> members)
     {
         foreach (
             var member in view
@@ -144,7 +139,7 @@ public sealed class MemberMaintenance(NodeCommandDependencies services, Func<str
         }
     }
 
-    private async Task DoAsync(NodeEtcdAccess etcd, EtcdClusterView view, MaintenanceStep step, CancellationToken cancellationToken)
+    private async Task DoAsync(NodeEtcdAccess etcd, ClusterView view, MaintenanceStep step, CancellationToken cancellationToken)
     {
         var started = services.Time.GetTimestamp();
         await EtcdErrorTranslator.ExplainAsync(() => new MaintenanceExecutor(etcd.Pool).ExecuteAsync(view, step, cancellationToken));
@@ -154,10 +149,10 @@ public sealed class MemberMaintenance(NodeCommandDependencies services, Func<str
     private static string Holes(ObservedMember member) =>
         string.Create(
             CultureInfo.InvariantCulture,
-            $"{DefragmentationPlanner.ReclaimableBytes(member) / 1e6:0.0} of {member.Status!.DbSize / 1e6:0.0} MB would be freed"
+            $"{Defragmentation.ReclaimableBytes(member) / 1e6:0.0} of {member.Status!.DbSize / 1e6:0.0} MB would be freed"
         );
 
-    private Task SayAsync(EscapedTerminalLine text) => report(text.ToString());
+    private Task SayAsync(TerminalLine text) => report(text.ToString());
 
     private static CpctlException Refused(
         string what,

@@ -17,7 +17,7 @@ namespace Cpctl.Recovery.Repair;
 /// can be rerun after any interruption.
 /// </summary>
 /// <param name="report">Prints one line for each action that was taken, or would be in a dry run.</param>
-public sealed class MemberRepair(NodeCommandDependencies services, Func<string, Task> report)
+public sealed class MemberRepair(NodeServices services, Func<string, Task> report)
 {
     /// <summary>The phase name under which the journal records every step of a repair.</summary>
     private const string Phase = "repair";
@@ -65,14 +65,14 @@ public sealed class MemberRepair(NodeCommandDependencies services, Func<string, 
 
     private async Task<List<EtcdMemberListEntry>> RepairAsync(
         NodeEtcdAccess etcd,
-        EtcdClusterView first,
+        ClusterView first,
         string? given,
         PhaseJournal journal,
         CancellationToken cancellationToken
     )
     {
         var repair = new DivergedMemberRepair(etcd.Pool);
-        var observer = new EtcdClusterObserver(etcd.Pool);
+        var observer = new ClusterObserver(etcd.Pool);
         List<EtcdMemberListEntry> removed = [];
         var view = first;
         long? failingSince = null;
@@ -127,14 +127,14 @@ public sealed class MemberRepair(NodeCommandDependencies services, Func<string, 
     /// </summary>
     private Task WithGrantAsync(
         NodeEtcdAccess etcd,
-        EtcdClusterView view,
+        ClusterView view,
         MemberRepairStep step,
         Func<Task> execute,
         CancellationToken cancellationToken
     ) =>
         step is MemberRepairStep.Remove remove && view.Find(remove.MemberId) is { } wrong
             ? new DisruptionLockRunner(
-                new EtcdDisruptionGateStore(etcd.Pool),
+                new EtcdGateStore(etcd.Pool),
                 [.. view.ClientUrls.Except(wrong.Info.ClientUrls)],
                 services.Time,
                 report
@@ -149,7 +149,7 @@ public sealed class MemberRepair(NodeCommandDependencies services, Func<string, 
 
     private async Task RejoinedAsync(
         NodeEtcdAccess etcd,
-        EtcdClusterView first,
+        ClusterView first,
         List<EtcdMemberListEntry> removed,
         CancellationToken cancellationToken
     )
@@ -157,7 +157,7 @@ public sealed class MemberRepair(NodeCommandDependencies services, Func<string, 
         await report(
             $"waiting for {string.Join(", ", removed.Select(member => member.Name))}: its agent archives the old data and joins again"
         );
-        var observer = new EtcdClusterObserver(etcd.Pool);
+        var observer = new ClusterObserver(etcd.Pool);
         var since = services.Time.GetTimestamp();
         string? problem = null;
         while (services.Time.GetElapsedTime(since) < Rejoining)
@@ -194,11 +194,11 @@ public sealed class MemberRepair(NodeCommandDependencies services, Func<string, 
         );
     }
 
-    private void CheckIdentity(EtcdClusterView view)
+    private void CheckIdentity(ClusterView view)
     {
         if (
             MemberIdentity.TryLoad(services.Paths.MembershipFile) is { } identity
-            && EtcdIdFormatter.TryParse(identity.ClusterId, out var cluster)
+            && MemberId.TryParse(identity.ClusterId, out var cluster)
             && cluster != view.ClusterId
         )
         {
@@ -206,7 +206,7 @@ public sealed class MemberRepair(NodeCommandDependencies services, Func<string, 
                 ExitCode.Refused,
                 "another etcd cluster answers; nothing was changed",
                 $"this node's member belongs to cluster {identity.ClusterId}, "
-                    + $"and {EtcdIdFormatter.ToText(view.ClusterId)} answers at its addresses",
+                    + $"and {MemberId.ToText(view.ClusterId)} answers at its addresses",
                 "Run the command on a node of the cluster that you want to repair; "
                     + "`cpctl etcd members` shows to which cluster a node belongs."
             );

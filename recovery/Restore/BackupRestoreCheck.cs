@@ -20,10 +20,10 @@ public static class BackupRestoreCheck
     /// <param name="pin">The CA that must have signed the backup; null for any.</param>
     /// <param name="cluster">The cluster whose backup it must be; null for any.</param>
     /// <exception cref="CpctlException">A restore would refuse the backup.</exception>
-    public static async Task<RecoveryBackupCandidate> OpenAsync(
+    public static async Task<BackupCandidate> OpenAsync(
         BackupOpenDependencies? access,
         BackupSource source,
-        CaPublicKeyPin? pin,
+        AuthorityPin? pin,
         Guid? cluster,
         CancellationToken cancellationToken
     )
@@ -31,11 +31,11 @@ public static class BackupRestoreCheck
         using var bundle = access is null
             ? await BackupFileOpener.OpenAsync(source.Location, source.Identities, cancellationToken)
             : await OpenedBackup.OpenBundleAsync(access, source, cancellationToken);
-        if (BackupOriginVerifier.Objection(bundle.Origin, pin) is { } objection)
+        if (BackupOriginRule.Objection(bundle.Origin, pin) is { } objection)
             throw objection;
         var own = bundle.Report.Manifest.Cluster.Id;
         return cluster is null || cluster == own || bundle.IsOfKubeadm
-            ? WithFacts(new RecoveryBackupCandidate(source.Location, source.At, LastWriteOf(bundle)), bundle, cancellationToken)
+            ? WithFacts(new BackupCandidate(source.Location, source.At, LastWriteOf(bundle)), bundle, cancellationToken)
             : throw new CpctlException(
                 ExitCode.Refused,
                 $"{source.Location} is a backup of another cluster",
@@ -49,11 +49,7 @@ public static class BackupRestoreCheck
     /// of last write, so that it never ranks above a surviving member's etcd data.
     /// </summary>
     /// <param name="report">Receives why the backup does not open.</param>
-    public static async Task<RecoveryBackupCandidate> VerifyAsync(
-        RecoveryBackupCandidate listed,
-        Func<Task<RecoveryBackupCandidate>> open,
-        Action<string> report
-    )
+    public static async Task<BackupCandidate> VerifyAsync(BackupCandidate listed, Func<Task<BackupCandidate>> open, Action<string> report)
     {
         try
         {
@@ -63,7 +59,7 @@ public static class BackupRestoreCheck
         catch (CpctlException e)
         {
             var why = $"{e.Message}. {e.Remedy}";
-            var claim = listed.LastWrite?.Time is { } time ? $" claims writes until {ReadableTimeFormatter.Seconds(time)}, but" : "";
+            var claim = listed.LastWrite?.Time is { } time ? $" claims writes until {ReadableTime.Seconds(time)}, but" : "";
             report($"{listed.Location}{claim} can't be verified: {why}");
             return new(listed.Location, listed.At, null)
             {
@@ -88,7 +84,7 @@ public static class BackupRestoreCheck
             : BackupRepository.IsBundle(location) ? BundleStoreOpener.Split(location).Place
             : location.TrimEnd('/');
         var directories = backup.Facts.ControlPlane.Spec.Backup?.Destinations().Select(one => one.Directory?.TrimEnd('/')) ?? [];
-        List<RecoveryBackupCandidate> found = [new(location, null, LastWriteOf(backup.Bundle)) { IsAsked = true }];
+        List<BackupCandidate> found = [new(location, null, LastWriteOf(backup.Bundle)) { IsAsked = true }];
         foreach (var place in directories.Prepend(beside).OfType<string>().Distinct(StringComparer.Ordinal))
         {
             try
@@ -104,20 +100,16 @@ public static class BackupRestoreCheck
 
         var decision = RecoveryPlanner.Judge(new RecoveryInventory([new RecoveryHostState("this machine") { MayRestore = true }], found));
         foreach (var rejection in decision.Rejected.Where(one => one.IsNewer))
-            dialog.Warn(EscapedTerminalLine.Of($"not restored: {RecoveryOptionText.Of(rejection, decision.Chosen)}"));
+            dialog.Warn(TerminalLine.Of($"not restored: {RecoveryOptionText.Of(rejection, decision.Chosen)}"));
     }
 
-    private static RecoveryBackupCandidate WithFacts(
-        RecoveryBackupCandidate backup,
-        OpenedBundle bundle,
-        CancellationToken cancellationToken
-    )
+    private static BackupCandidate WithFacts(BackupCandidate backup, OpenedBundle bundle, CancellationToken cancellationToken)
     {
         try
         {
             var deletions = new List<string>();
             var facts = ControlPlaneInSnapshot.Read(bundle.Snapshot, TerminatingObjectFinder.Collect(bundle, deletions), cancellationToken);
-            NodeNameAndAddress[] nodes = [.. facts.Nodes.Select(node => new NodeNameAndAddress(node.Metadata.Name!, node.Spec.Ip))];
+            NodeNaming[] nodes = [.. facts.Nodes.Select(node => new NodeNaming(node.Metadata.Name!, node.Spec.Ip))];
             return backup with { Version = facts.ControlPlane.Spec.Version, Nodes = nodes, Warning = deletions.FirstOrDefault() };
         }
         catch (InvalidDataException)

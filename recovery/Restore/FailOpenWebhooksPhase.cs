@@ -26,7 +26,7 @@ internal sealed class FailOpenWebhooksPhase(NodePaths paths, TimeProvider time, 
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
-        using var api = LocalApiServerAccess.Connect(paths, time);
+        using var api = LocalApi.Connect(paths, time);
         await RelaxAsync(api, progress.Warn, cancellationToken);
     }
 
@@ -39,7 +39,7 @@ internal sealed class FailOpenWebhooksPhase(NodePaths paths, TimeProvider time, 
             await new ApiStartupRetry(time).TryAsync(
                 async () =>
                 {
-                    await AdmissionFailOpenSetter.RunAsync(api, isNewMachine, name => relaxed.Add(name), cancellationToken);
+                    await AdmissionRelaxation.RunAsync(api, isNewMachine, name => relaxed.Add(name), cancellationToken);
                     return true;
                 },
                 cancellationToken
@@ -47,17 +47,13 @@ internal sealed class FailOpenWebhooksPhase(NodePaths paths, TimeProvider time, 
         }
         catch (KubernetesApiException e)
         {
-            warn(
-                EscapedTerminalLine.Of(
-                    $"a webhook whose pods are lost may keep the cluster from starting: {ApiRejectionClassifier.Explain(e)}"
-                )
-            );
+            warn(TerminalLine.Of($"a webhook whose pods are lost may keep the cluster from starting: {ApiRejectionClassifier.Explain(e)}"));
         }
 
         if (relaxed.Count == 0)
             return;
         warn(
-            EscapedTerminalLine.Of($"relaxed so that the cluster can start: {string.Join(", ", relaxed)}. ")
+            TerminalLine.Of($"relaxed so that the cluster can start: {string.Join(", ", relaxed)}. ")
                 + "Webhooks fail open after 1 s, and policies only warn, so new pods may skip their checks and changes. "
                 + "The operator undoes this two minutes after a webhook answers again, and `cpctl status` names those that don't. "
                 + "If the cluster runs cpctl 0.2.0 or earlier, upgrade it or apply these objects again."

@@ -29,7 +29,7 @@ internal interface IClusterRestoreSource : IDisposable
     DockerConfigCredentials? RegistryCredentials { get; }
 
     /// <summary>Formats the description of what the restore will do, for the user to confirm.</summary>
-    string Plan(BootstrapRequestResolver.ResolvedBootstrapRequest request);
+    string Plan(BootstrapRequestResolver.BootstrapInput request);
 
     /// <summary>The files that control-plane components got from Secrets and ConfigMaps, and need before the API is up.</summary>
     IReadOnlyList<RevisionFile> SourcedFiles { get; }

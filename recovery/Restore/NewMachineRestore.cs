@@ -18,7 +18,7 @@ namespace Cpctl.Recovery.Restore;
 /// <summary><c>cpctl restore</c>: makes this machine the first node of the cluster in a backup. Resumes an unfinished restore.</summary>
 public sealed class NewMachineRestore(BackupOpenDependencies access, IUserDialog dialog)
 {
-    private readonly NodeCommandDependencies _services = access.Services;
+    private readonly NodeServices _services = access.Services;
 
     /// <returns>The message for the user.</returns>
     /// <exception cref="CpctlException">Exit code 1: a phase failed; 2: bad input; 3: refused; 4: the store does not answer.</exception>
@@ -37,7 +37,7 @@ public sealed class NewMachineRestore(BackupOpenDependencies access, IUserDialog
     private async Task<string> RestoreAsync(RestoreArguments arguments, CancellationToken cancellationToken)
     {
         // Read the --patch file first, so that a mistake in it is reported before the bundle's download, which may take minutes.
-        var patch = arguments.Patch is { } file ? await ClusterConfigFileLoader.ReadPatchAsync(file, cancellationToken) : null;
+        var patch = arguments.Patch is { } file ? await ConfigFile.ReadPatchAsync(file, cancellationToken) : null;
         using var cri = new CriClient(_services.Paths.RuntimeSocket, _services.Time);
         using var only = _services.Host.IsRoot ? NodeOperationLock.Take(_services.Paths) : null;
         if (arguments.Plain is { } given)
@@ -45,7 +45,7 @@ public sealed class NewMachineRestore(BackupOpenDependencies access, IUserDialog
         var begun = arguments.At is null ? null : SavedBootstrapSettings.TryLoad(_services.Paths)?.Restored?.Backup;
         var source = PointInTimeReader.ResumedSource(new(arguments.File, arguments.At, arguments.Identities), begun);
         using var bundle = await OpenedBackup.OpenBundleAsync(access, source, cancellationToken);
-        if (BackupOriginVerifier.Objection(bundle.Origin, arguments.AuthorityPin) is { } objection)
+        if (BackupOriginRule.Objection(bundle.Origin, arguments.AuthorityPin) is { } objection)
             throw objection;
         if (arguments is { Yes: true, AuthorityPin: null, DryRun: false })
             dialog.Warn(Unverified(bundle.Origin));
@@ -75,7 +75,7 @@ public sealed class NewMachineRestore(BackupOpenDependencies access, IUserDialog
         var request = await new RestoreRequestResolver(_services.Host, cri, _services.Paths, patch)
         {
             ReadFloor = spec =>
-                EtcdRevisionFloorReader.ReadAsync(access, arguments.File, backup, spec, own: null, dialog.Warn, cancellationToken),
+                RevisionFloorReader.ReadAsync(access, arguments.File, backup, spec, own: null, dialog.Warn, cancellationToken),
         }.ResolveAsync(arguments, backup.Display, backup.Facts, bundle.Signers.Generation, old, cancellationToken);
         var compared = await BackupErrorTranslator.ExplainAsync(arguments.File, () =>
             Task.FromResult(SecurityObjectHashes.Read(bundle.Snapshot, cancellationToken))
@@ -102,7 +102,7 @@ public sealed class NewMachineRestore(BackupOpenDependencies access, IUserDialog
         // First refuse a machine that is already a cluster node, because errors about the supplied files would be misleading there.
         if (SavedBootstrapSettings.TryLoad(_services.Paths) is null)
             RestoreRequestResolver.RefuseMember(_services.Paths, isBundle: false);
-        var config = await ClusterConfigFileLoader.ReadForeignClusterAsync(given.Config, cancellationToken);
+        var config = await ConfigFile.ReadForeignClusterAsync(given.Config, cancellationToken);
         using var local = await LocalBundle.OpenAsync(access, arguments.File, cancellationToken);
         using var snapshot = await ExternalClusterSnapshot.OpenAsync(local.Path, given, config.Spec, _services.Time, cancellationToken);
         return await RunForeignAsync(arguments, config, snapshot, cri, cancellationToken);
@@ -141,7 +141,7 @@ public sealed class NewMachineRestore(BackupOpenDependencies access, IUserDialog
 
     private async Task<string> RunAsync(
         RestoreArguments arguments,
-        BootstrapRequestResolver.ResolvedBootstrapRequest request,
+        BootstrapRequestResolver.BootstrapInput request,
         IClusterRestoreSource cluster,
         string revivedAccess,
         CriClient cri,

@@ -35,7 +35,7 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, ControlPlaneInSnapshot 
 
     public DockerConfigCredentials? RegistryCredentials => BackupSecretReader.RegistryCredentials(Facts, Bundle.Signers.Encryption);
 
-    public string Plan(BootstrapRequestResolver.ResolvedBootstrapRequest request) => RestorePlanText.Of(request, this);
+    public string Plan(BootstrapRequestResolver.BootstrapInput request) => RestorePlanText.Of(request, this);
 
     public IReadOnlyList<RevisionFile> SourcedFiles { get; private init; } = [];
 
@@ -44,15 +44,8 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, ControlPlaneInSnapshot 
 
     public void Build(RestoredSpec spec, string directory, RestoredMember member, CancellationToken cancellationToken)
     {
-        var bump = new RevisionBumpOptions(RestoredDataDirectoryBuilder.Bump, Above: spec.HighestEtcdRevision);
-        RestoredDataDirectoryBuilder.Build(
-            Bundle.Snapshot,
-            directory,
-            member,
-            bump,
-            new RestoreEtcdKeyEditor(Facts, spec).Edit,
-            cancellationToken
-        );
+        var bump = new RevisionBump(RestoredDirBuilder.Bump, Above: spec.HighestEtcdRevision);
+        RestoredDirBuilder.Build(Bundle.Snapshot, directory, member, bump, new RestoreEtcdKeyEditor(Facts, spec).Edit, cancellationToken);
     }
 
     /// <exception cref="CpctlException">

@@ -29,10 +29,10 @@ internal sealed class RejoinPhase(EtcdClientPool pool, string ip, IReadOnlyList<
 
     private async Task<string?> CheckAsync(CancellationToken cancellationToken)
     {
-        Missing = Absent(await new EtcdClusterObserver(pool).ObserveAsync([EtcdUrls.Client(ip)], cancellationToken));
+        Missing = Absent(await new ClusterObserver(pool).ObserveAsync([EtcdUrls.Client(ip)], cancellationToken));
         return Missing.Count == 0 ? null : $"{string.Join(", ", Missing)} {(Missing.Count == 1 ? "has" : "have")} to join again";
     }
 
-    private List<string> Absent(EtcdClusterView view) =>
+    private List<string> Absent(ClusterView view) =>
         [.. others.Where(name => !view.Voters.Any(voter => voter.IsHealthy && voter.Info.Name == name)).Order(StringComparer.Ordinal)];
 }

@@ -20,7 +20,7 @@ public sealed record RestoreArguments(
     public bool TakeOver { get; init; }
 
     /// <summary>The public key hash of the CA that must have signed the backup; null leaves that check to the user.</summary>
-    public CaPublicKeyPin? AuthorityPin { get; init; }
+    public AuthorityPin? AuthorityPin { get; init; }
 
     /// <summary>The point in time to restore from a continuous backup, as the user wrote it; null to restore only the bundle.</summary>
     public string? At { get; init; }

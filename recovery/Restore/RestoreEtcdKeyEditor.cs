@@ -143,7 +143,7 @@ internal sealed class RestoreEtcdKeyEditor(ControlPlaneInSnapshot facts, Restore
         (stored["spec"] as JsonObject)?.Remove("poolMachine");
         (stored["spec"] as JsonObject)?.Remove("workerSettings");
         if (stored["metadata"] is JsonObject metadata)
-            (metadata["annotations"] ??= new JsonObject())[NodePoolKubeletOverrides.RestoredAnnotation] = "true";
+            (metadata["annotations"] ??= new JsonObject())[PoolKubelet.RestoredAnnotation] = "true";
         return Bytes(stored);
     }
 

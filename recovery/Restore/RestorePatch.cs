@@ -31,7 +31,7 @@ public static class RestorePatch
         List<ConfigProblem> problems = [.. Unchangeable(patch, before, spec)];
 
         // Validate as if there were no previous endpoint and no kubelets: the old nodes are gone, so none depends on that endpoint.
-        var general = ControlPlaneSpecValidator.Check(spec, [before with { ControlPlaneEndpoint = null }], kubelets: []);
+        var general = SpecRules.Check(spec, [before with { ControlPlaneEndpoint = null }], kubelets: []);
         problems.AddRange([.. general.ExceptBy(problems.Select(problem => problem.Path), problem => problem.Path, StringComparer.Ordinal)]);
         return problems.Count == 0 ? spec : throw Bad([.. problems.Select(result.Locate)]);
     }

@@ -16,21 +16,21 @@ internal static class RestorePhaseNames
 
     private static readonly string[] Before =
     [
-        BootstrapPhaseNames.Preflight,
+        PhaseNames.Preflight,
         Data,
-        BootstrapPhaseNames.Certificates,
-        BootstrapPhaseNames.Kubelet,
-        BootstrapPhaseNames.Etcd,
-        BootstrapPhaseNames.ApiServer,
+        PhaseNames.Certificates,
+        PhaseNames.Kubelet,
+        PhaseNames.Etcd,
+        PhaseNames.ApiServer,
         Admission,
-        BootstrapPhaseNames.Objects,
+        PhaseNames.Objects,
         Operator,
-        BootstrapPhaseNames.Agent,
-        BootstrapPhaseNames.Revision,
-        BootstrapPhaseNames.HandOver,
+        PhaseNames.Agent,
+        PhaseNames.Revision,
+        PhaseNames.HandOver,
     ];
 
     /// <param name="takesOver">Whether the restore takes over a running cluster.</param>
     public static IReadOnlyList<string> Of(bool takesOver) =>
-        takesOver ? [.. Before, TakeOver, Rejoin, BootstrapPhaseNames.Done] : [.. Before, BootstrapPhaseNames.Done];
+        takesOver ? [.. Before, TakeOver, Rejoin, PhaseNames.Done] : [.. Before, PhaseNames.Done];
 }

@@ -11,7 +11,7 @@ namespace Cpctl.Recovery.Restore;
 /// <summary>Formats the plan of <c>cpctl restore</c> for the user.</summary>
 internal static class RestorePlanText
 {
-    public static string Of(BootstrapRequestResolver.ResolvedBootstrapRequest request, OpenedBackup backup)
+    public static string Of(BootstrapRequestResolver.BootstrapInput request, OpenedBackup backup)
     {
         var (record, facts) = (request.Record, backup.Facts);
         var spec = record.ControlPlane.Spec;
@@ -19,7 +19,7 @@ internal static class RestorePlanText
         var revision = backup.Bundle.Revision;
         var workers = facts.Workers.ToLookup(worker => RestoredSpec.Replaces((record.NodeName, record.NodeIp), worker));
         var highest = Math.Max(revision, record.Restored!.HighestEtcdRevision);
-        return EscapedTerminalLine.Of(
+        return TerminalLine.Of(
             $"""
             restore would {(request.IsResumed ? "go on to make" : "make")} this machine node {record.NodeName} ({record.Addresses}), {(
                 record.Restored!.TakenOver is null ? "the only" : "the first"
@@ -31,7 +31,7 @@ internal static class RestorePlanText
                 old == spec.ControlPlaneEndpoint ? ", as it was: it must lead to this machine" : $", before {old}"
             )}
               etcd        epoch {record.Restored.Epoch}; revision {revision} becomes {highest
-                + RestoredDataDirectoryBuilder.Bump}, and earlier revisions count as compacted
+                + RestoredDirBuilder.Bump}, and earlier revisions count as compacted
               revision    {record.Restored.LastRevision + 1} of the control plane
               image       {spec.Images.Cpctl}
               {TakenOut(record.Restored.TakenOver, facts)}{Off(record.Restored.TakenOver)}
@@ -65,7 +65,7 @@ internal static class RestorePlanText
         new(
             workers.Count == 0
                 ? ""
-                : EscapedTerminalLine.Of(
+                : TerminalLine.Of(
                     $"\nreplaced    the worker {Names(workers)}, which has this name or address. If it is another machine, reset it"
                 ),
             2
@@ -75,7 +75,7 @@ internal static class RestorePlanText
         new(
             old is null or { Off.Count: 0 }
                 ? ""
-                : EscapedTerminalLine.Of($"\noff         {string.Join(", ", old.Off)}: they do the same when they boot"),
+                : TerminalLine.Of($"\noff         {string.Join(", ", old.Off)}: they do the same when they boot"),
             2
         );
 

@@ -18,10 +18,10 @@ namespace Cpctl.Recovery.Restore;
 /// Decides the cluster configuration and the node identity with which a backup is restored. They come from the backup, from this machine,
 /// and from the saved settings of an interrupted restore.
 /// </summary>
-internal sealed class RestoreRequestResolver(IHost host, ICriClient cri, NodePaths paths, SpecPatch? patch = null)
+internal sealed class RestoreRequestResolver(IHost host, ICri cri, NodePaths paths, SpecPatch? patch = null)
 {
     /// <summary>Reads the highest epoch and revision at the backup destinations, including those in the restored cluster's spec.</summary>
-    public Func<BackupSpec?, Task<EtcdRevisionFloor>> ReadFloor { get; init; } = _ => Task.FromResult(EtcdRevisionFloor.None);
+    public Func<BackupSpec?, Task<RevisionFloor>> ReadFloor { get; init; } = _ => Task.FromResult(RevisionFloor.None);
 
     /// <param name="backup">A description that uniquely identifies the backup.</param>
     /// <param name="generation">The generation of the backup's CAs and keys.</param>
@@ -29,7 +29,7 @@ internal sealed class RestoreRequestResolver(IHost host, ICriClient cri, NodePat
     /// <exception cref="CpctlException">
     /// Exit code 2: bad input. Exit code 3: this node has another unfinished command, or the old cluster can't be taken over.
     /// </exception>
-    public async Task<BootstrapRequestResolver.ResolvedBootstrapRequest> ResolveAsync(
+    public async Task<BootstrapRequestResolver.BootstrapInput> ResolveAsync(
         RestoreArguments arguments,
         string backup,
         ControlPlaneInSnapshot facts,
@@ -38,12 +38,12 @@ internal sealed class RestoreRequestResolver(IHost host, ICriClient cri, NodePat
         CancellationToken cancellationToken
     )
     {
-        var node = NodeNameAndAddress.From(arguments.NodeName, arguments.NodeIp, host);
+        var node = NodeNaming.From(arguments.NodeName, arguments.NodeIp, host);
         if (SavedBootstrapSettings.TryLoad(paths) is { } begun && BootstrapJournal.Finished(paths) is null)
         {
             RefuseOther(begun, node, backup);
             RefuseOtherPatch(begun.Restored!.Patch);
-            return new BootstrapRequestResolver.ResolvedBootstrapRequest(begun, IsResumed: true, AlreadyDone: null);
+            return new BootstrapRequestResolver.BootstrapInput(begun, IsResumed: true, AlreadyDone: null);
         }
 
         RefuseMember(paths, isBundle: true);
@@ -72,11 +72,11 @@ internal sealed class RestoreRequestResolver(IHost host, ICriClient cri, NodePat
         {
             SecondIp = node.In(spec, host).SecondIp,
         };
-        return new BootstrapRequestResolver.ResolvedBootstrapRequest(record, IsResumed: false, AlreadyDone: null);
+        return new BootstrapRequestResolver.BootstrapInput(record, IsResumed: false, AlreadyDone: null);
     }
 
     /// <summary>Adapts the spec's API endpoint and virtual IP to this machine, unless --patch sets them.</summary>
-    private ControlPlaneSpec OnThisMachine(ControlPlaneSpec spec, ControlPlaneInSnapshot facts, NodeNameAndAddress node)
+    private ControlPlaneSpec OnThisMachine(ControlPlaneSpec spec, ControlPlaneInSnapshot facts, NodeNaming node)
     {
         var isAddressPatched = IsPatched("virtualIP");
         if (!isAddressPatched && !HasVirtualAddress(spec))
@@ -150,19 +150,11 @@ internal sealed class RestoreRequestResolver(IHost host, ICriClient cri, NodePat
         {
             // Avoid the image of a legacy release: its agent does not recognize this program's temporary etcd, and would never replace it.
             if (LegacyOperatorCheck.Manages(restored))
-            {
-                return await CpctlImageSelector.FindOtherAsync(
-                    cri,
-                    BuildInfo.Version,
-                    ReleasedCpctlImageLocator.OfThisProgram,
-                    old,
-                    cancellationToken
-                );
-            }
+                return await CpctlImage.FindOtherAsync(cri, BuildInfo.Version, ReleasedImage.OfThisProgram, old, cancellationToken);
             var images = await cri.ListImagesAsync(cancellationToken);
             return old is not null && images.Any(image => image.Tags.Contains(old, StringComparer.Ordinal))
                 ? old
-                : await CpctlImageSelector.FindAsync(cri, BuildInfo.Version, ReleasedCpctlImageLocator.OfThisProgram, cancellationToken);
+                : await CpctlImage.FindAsync(cri, BuildInfo.Version, ReleasedImage.OfThisProgram, cancellationToken);
         }
         catch (CpctlException e) when (LegacyOperatorCheck.Manages(restored))
         {
@@ -181,7 +173,7 @@ internal sealed class RestoreRequestResolver(IHost host, ICriClient cri, NodePat
         }
     }
 
-    internal static void RefuseOther(SavedBootstrapSettings begun, NodeNameAndAddress node, string backup)
+    internal static void RefuseOther(SavedBootstrapSettings begun, NodeNaming node, string backup)
     {
         var other =
             begun.Restored is not { } restored ? "an installation of a new cluster"

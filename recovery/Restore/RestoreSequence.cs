@@ -16,11 +16,11 @@ namespace Cpctl.Recovery.Restore;
 /// Runs the phases that restore a backup on a bare machine as a single-node cluster. They are the phases of bootstrap, run with the
 /// backup's keys and data.
 /// </summary>
-internal sealed class RestoreSequence(NodeCommandDependencies services, ICriClient cri)
+internal sealed class RestoreSequence(NodeServices services, ICri cri)
 {
     /// <returns>The message for the user.</returns>
     public async Task<string> RunAsync(
-        BootstrapRequestResolver.ResolvedBootstrapRequest request,
+        BootstrapRequestResolver.BootstrapInput request,
         IClusterRestoreSource cluster,
         IPhaseProgress progress,
         CancellationToken cancellationToken
@@ -35,7 +35,7 @@ internal sealed class RestoreSequence(NodeCommandDependencies services, ICriClie
         };
         var slots = new ApiServerPortSwitch(services.Paths, services.Time);
         var guard = new SharedEndpointGuard(installation, slots);
-        var objects = new CreateApiObjectsPhase(installation, guard);
+        var objects = new ObjectsPhase(installation, guard);
         await using var holder = BootstrapVirtualIPHolder.Begin(installation, progress.Warn);
         using var pool = new EtcdClientPool(EtcdCredentialFiles.Agent(services.Paths));
         await using var etcd = new EtcdPhase(installation);
@@ -81,7 +81,7 @@ internal sealed class RestoreSequence(NodeCommandDependencies services, ICriClie
     /// <param name="warn">Receives problems that do not block the restore.</param>
     /// <exception cref="Cpctl.Api.Contract.CpctlException">Exit code 1 or 3: a check failed, or the old cluster still runs.</exception>
     public async Task CheckAsync(
-        BootstrapRequestResolver.ResolvedBootstrapRequest request,
+        BootstrapRequestResolver.BootstrapInput request,
         IClusterRestoreSource cluster,
         Action<string> warn,
         CancellationToken cancellationToken

@@ -45,7 +45,7 @@ public sealed class BackupPruneCommand(BackupOpenDependencies access, Func<strin
             // Several clusters may share a destination, including a cluster and one restored from it. If the user names a location, each
             // cluster's bundles are pruned separately and its newest stays. Otherwise only this cluster's bundles are pruned.
             var all = await store.ListAsync(cancellationToken);
-            var own = ClusterKeySet.TryLoad(access.Services.Paths);
+            var own = SignerSet.TryLoad(access.Services.Paths);
             var now = access.Services.Time.GetUtcNow();
             var window = keepFor ?? (rules is null ? BundleStorePruner.WindowOf(spec) : TimeSpan.MaxValue);
             var (removed, segments) = (0, 0);

@@ -10,7 +10,7 @@ namespace Cpctl.Recovery.Retention;
 /// <summary>Deletes the expired bundles and segments of one etcd cluster (each restore creates a new one) at a destination.</summary>
 /// <param name="keepFor">The continuous backup's retention window; null if there is none.</param>
 /// <param name="own">The cluster's CAs, if known. A bundle that they did not sign never causes a signed one to expire.</param>
-internal sealed class BundleStorePruner(BundleStore store, BackupRetention rules, TimeSpan? keepFor, ClusterKeySet? own)
+internal sealed class BundleStorePruner(BundleStore store, BackupRetention rules, TimeSpan? keepFor, SignerSet? own)
 {
     /// <summary>Selects what would be deleted, and deletes nothing.</summary>
     public bool IsDryRun { get; init; }
@@ -36,9 +36,7 @@ internal sealed class BundleStorePruner(BundleStore store, BackupRetention rules
         var end = trusted.Max(record => record?.VerifiedAt) is { } verified && verified < now ? verified : now;
         var start = keepFor > end - DateTimeOffset.UnixEpoch ? DateTimeOffset.UnixEpoch : end - keepFor;
         var window = new RetentionWindowPlanner(past, start, trusted.Contains);
-        var expired = own is null
-            ? BackupRetentionPlanner.Remove(bundles, rules, now)
-            : BackupRetentionPlanner.Remove(bundles, own, rules, now);
+        var expired = own is null ? RetentionPlan.Remove(bundles, rules, now) : RetentionPlan.Remove(bundles, own, rules, now);
         var needed = window.Needed.Select(baseBackup => baseBackup.Record.File).ToHashSet(StringComparer.Ordinal);
         var outcomes = new List<(string Name, FileDeletionResult Outcome)>();
         foreach (var bundle in expired.Where(bundle => !needed.Contains(bundle.Name)))

@@ -10,7 +10,7 @@ namespace Cpctl.Recovery.Schedule;
 internal sealed class BackupReporter(IKubernetesClient client, EventRecorder recorder)
 {
     /// <summary>Writes ControlPlane.status.backup if it has changed, and records Events for the changes.</summary>
-    public async Task ReportAsync(ControlPlane controlPlane, BackupSummaryStatus? status, CancellationToken cancellationToken)
+    public async Task ReportAsync(ControlPlane controlPlane, BackupStatus? status, CancellationToken cancellationToken)
     {
         var (before, patch) = (controlPlane.Status?.Backup, BackupStatusBuilder.Patch(status));
         if (JsonNode.DeepEquals(BackupStatusBuilder.Patch(before), patch))

@@ -9,7 +9,7 @@ namespace Cpctl.Recovery.Schedule;
 internal static class BackupStatusBuilder
 {
     /// <returns>Null when no backups are configured.</returns>
-    public static BackupSummaryStatus? Of(
+    public static BackupStatus? Of(
         ControlPlane controlPlane,
         CronSchedule? schedule,
         CronSchedule? drillSchedule,
@@ -33,7 +33,7 @@ internal static class BackupStatusBuilder
             );
         var isPaused = PauseAnnotation.IsBackupPaused(controlPlane);
         var drill = DrillStatusBuilder.Of(controlPlane.Status?.Backup?.Drill, drillSchedule, history.Drills, now);
-        return new BackupSummaryStatus
+        return new BackupStatus
         {
             LastVerifiedAt = last is null ? null : BackupHistory.Began(last),
             LastVerified = last is null
@@ -81,11 +81,11 @@ internal static class BackupStatusBuilder
     }
 
     /// <summary>Builds the merge patch for ControlPlane.status.backup. Absent fields are set to null, which clears them.</summary>
-    public static JsonNode? Patch(BackupSummaryStatus? status)
+    public static JsonNode? Patch(BackupStatus? status)
     {
         if (status is null)
             return null;
-        var json = JsonSerializer.SerializeToNode(status, ApiJson.Default.BackupSummaryStatus)!.AsObject();
+        var json = JsonSerializer.SerializeToNode(status, ApiJson.Default.BackupStatus)!.AsObject();
         foreach (
             var field in new[] { "lastVerifiedAt", "lastVerified", "holders", "nextAt", "staleAt", "message", "drill", "copies", "writer" }
         )
@@ -102,7 +102,7 @@ internal static class BackupStatusBuilder
         return json;
     }
 
-    private static BackupCopyStatus CopyAt(string location, BackupSummaryStatus? before, BackupHistory history) =>
+    private static BackupCopyStatus CopyAt(string location, BackupStatus? before, BackupHistory history) =>
         new()
         {
             Location = location,

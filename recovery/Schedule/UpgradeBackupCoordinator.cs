@@ -32,7 +32,7 @@ public sealed class UpgradeBackupCoordinator(
     internal RolloutDecisionStore Progress => progress;
 
     /// <summary>The name prefix of the EtcdBackup that the rollout is waiting for; null for none.</summary>
-    internal string? Awaited => (progress.Step as RolloutStep.RevisionRolloutWaiting)?.Backup;
+    internal string? Awaited => (progress.Step as RolloutStep.Wait)?.Backup;
 
     public static UpgradeBackupCoordinator Of(
         RevisionStore revisions,
@@ -52,9 +52,7 @@ public sealed class UpgradeBackupCoordinator(
             StartClock();
             return IsOver(prefix, new BackupHistory(backups(), time.GetUtcNow()))
                 ? null
-                : new RolloutStep.RevisionRolloutWaiting(
-                    $"the rollout waits for the backup {prefix}, for at most {LongestWait.TotalMinutes:0} minutes"
-                )
+                : new RolloutStep.Wait($"the rollout waits for the backup {prefix}, for at most {LongestWait.TotalMinutes:0} minutes")
                 {
                     Backup = prefix,
                 };
@@ -67,7 +65,7 @@ public sealed class UpgradeBackupCoordinator(
             ? null
             : new(
                 [.. revisions().Select(one => (one.Number, ReleaseOf(one)))],
-                RolloutNodeStateBuilder.Read(nodes(), controlPlane, time.GetUtcNow())
+                RolloutNodeList.Read(nodes(), controlPlane, time.GetUtcNow())
             )
             {
                 RotatedAt = controlPlane.Status?.Rotated?.Values.Max(end => (DateTimeOffset?)end),
@@ -97,8 +95,8 @@ public sealed class UpgradeBackupCoordinator(
     /// </summary>
     private static string ReleaseOf(Revision revision)
     {
-        var settings = AgentAppliedSettings.Of(revision);
-        return $"{settings.Version} {settings.BinaryVersion} {settings.EtcdVersion} {ComponentImages.OfAgent(revision)}";
+        var settings = NodeSettings.Of(revision);
+        return $"{settings.Version} {settings.BinaryVersion} {settings.EtcdVersion} {Images.OfAgent(revision)}";
     }
 
     private void StartClock()

@@ -10,7 +10,7 @@ namespace Cpctl.Recovery.Schedule;
 /// </summary>
 /// <param name="releases">For each kept revision, oldest first, a text with its Kubernetes, etcd and cpctl versions.</param>
 /// <param name="nodes">The control-plane nodes.</param>
-internal sealed class UpgradeBackupPlanner(IReadOnlyList<(long Number, string Release)> releases, IReadOnlyList<RolloutNodeState> nodes)
+internal sealed class UpgradeBackupPlanner(IReadOnlyList<(long Number, string Release)> releases, IReadOnlyList<RolloutNode> nodes)
 {
     private const string BeforePrefix = "before-upgrade-";
 
@@ -43,7 +43,7 @@ internal sealed class UpgradeBackupPlanner(IReadOnlyList<(long Number, string Re
             ? $"after-upgrade-{releases[^same].Number}"
             : null;
 
-    private IEnumerable<RolloutNodeState> Serving => nodes.Where(node => !node.IsNew);
+    private IEnumerable<RolloutNode> Serving => nodes.Where(node => !node.IsNew);
 
     public static bool HoldsRollout(EtcdBackup backup) => backup.Metadata.Name!.StartsWith(BeforePrefix, StringComparison.Ordinal);
 

@@ -28,7 +28,7 @@ internal sealed class SegmentBody(ReadOnlyMemory<byte> message)
         );
 
     /// <summary>Adds the cluster's keys, which sign later backup segments and encrypt later etcd writes.</summary>
-    public static void Add(ProtoWriter body, ClusterKeySet signers) => body.Bytes(SignersField, signers.ToJson());
+    public static void Add(ProtoWriter body, SignerSet signers) => body.Bytes(SignersField, signers.ToJson());
 
     /// <summary>Whether these bytes can start a segment body. This rules out a bundle, whose tar archive starts with a file name.</summary>
     public static bool MayBeginWith(byte[] start) => start.Length == 0 || (start[0] >> 3) is ChangeField or SignersField;
@@ -36,9 +36,9 @@ internal sealed class SegmentBody(ReadOnlyMemory<byte> message)
     /// <param name="visit">Called for each change, in order.</param>
     /// <returns>The cluster's keys; null if they are those of the previous segment.</returns>
     /// <exception cref="InvalidDataException">The content is not in this format.</exception>
-    public ClusterKeySet? Read(ChangeVisitor visit)
+    public SignerSet? Read(ChangeVisitor visit)
     {
-        ClusterKeySet? signers = null;
+        SignerSet? signers = null;
         var fields = new ProtoReader(message.Span);
         while (fields.Next())
         {
@@ -51,11 +51,11 @@ internal sealed class SegmentBody(ReadOnlyMemory<byte> message)
         return signers;
     }
 
-    private static ClusterKeySet Signers(ReadOnlySpan<byte> json)
+    private static SignerSet Signers(ReadOnlySpan<byte> json)
     {
         try
         {
-            return ClusterKeySet.FromJson(json);
+            return SignerSet.FromJson(json);
         }
         catch (CryptographicException e)
         {

@@ -18,7 +18,7 @@ internal sealed record SegmentHeader
 
     public required int FormatVersion { get; init; }
 
-    public required EtcdClusterIncarnation History { get; init; }
+    public required EtcdLineage History { get; init; }
 
     public required string Node { get; init; }
 
@@ -52,7 +52,7 @@ internal sealed record SegmentHeader
 /// </summary>
 /// <param name="Cluster">The id that cpctl gave the cluster.</param>
 /// <param name="EtcdClusterId">etcd's cluster id, in hexadecimal.</param>
-internal sealed record EtcdClusterIncarnation(Guid Cluster, string EtcdClusterId, long Epoch)
+internal sealed record EtcdLineage(Guid Cluster, string EtcdClusterId, long Epoch)
 {
     /// <summary>The folder that holds this etcd cluster's segments at a destination.</summary>
     [JsonIgnore]
@@ -61,16 +61,16 @@ internal sealed record EtcdClusterIncarnation(Guid Cluster, string EtcdClusterId
     public string PathOf(SegmentName segment) => $"{Folder}/{segment}";
 
     /// <returns>Null if the name is not that of a folder of segments.</returns>
-    public static EtcdClusterIncarnation? OfFolder(Guid cluster, string folder) =>
+    public static EtcdLineage? OfFolder(Guid cluster, string folder) =>
         folder.Split('-') is [_, var id, var number]
         && id.All(char.IsAsciiHexDigit)
         && long.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var epoch)
-        && new EtcdClusterIncarnation(cluster, id, epoch) is var history
+        && new EtcdLineage(cluster, id, epoch) is var history
         && history.Folder == folder
             ? history
             : null;
 
     /// <returns>Null for a bundle from an earlier cpctl release, which has no continuous backup segments.</returns>
-    public static EtcdClusterIncarnation? Of(BundleMetadata record) =>
+    public static EtcdLineage? Of(BundleMetadata record) =>
         record is { EtcdClusterId: { } id, Epoch: { } epoch } && id.All(char.IsAsciiHexDigit) ? new(record.Cluster, id, epoch) : null;
 }

@@ -20,7 +20,7 @@ internal sealed partial record SegmentName(long After, long Last, DateTimeOffset
     /// <returns>Null if the file is not a segment.</returns>
     public static SegmentName? TryParse(string file) =>
         Pattern().Match(file) is { Success: true, Groups: var parts }
-        && CompactTimeFormatter.TryParseMilliseconds(parts["until"].Value, out var until)
+        && CompactTime.TryParseMilliseconds(parts["until"].Value, out var until)
         && new SegmentName(Number(parts["after"]), Number(parts["last"]), until, parts["previous"].Value, parts["hash"].Value) is var name
         && name.After < name.Last
         && name.ToString() == file
@@ -36,10 +36,7 @@ internal sealed partial record SegmentName(long After, long Last, DateTimeOffset
     public bool Follows(SegmentName other) => After == other.Last && Previous == other.Hash;
 
     public override string ToString() =>
-        string.Create(
-            CultureInfo.InvariantCulture,
-            $"{After:D12}-{Last:D12}-{CompactTimeFormatter.Milliseconds(Until)}-{Previous}-{Hash}.segment"
-        );
+        string.Create(CultureInfo.InvariantCulture, $"{After:D12}-{Last:D12}-{CompactTime.Milliseconds(Until)}-{Previous}-{Hash}.segment");
 
     private static long Number(Group digits) => long.Parse(digits.Value, CultureInfo.InvariantCulture);
 

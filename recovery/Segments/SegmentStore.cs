@@ -7,7 +7,7 @@ namespace Cpctl.Recovery.Segments;
 /// Lists, reads and deletes the segments of one etcd cluster at a destination. Every method throws <see cref="IOException"/> if the
 /// destination fails.
 /// </summary>
-internal sealed class SegmentStore(BundleStore bundles, EtcdClusterIncarnation history)
+internal sealed class SegmentStore(BundleStore bundles, EtcdLineage history)
 {
     /// <summary>The number of concurrent requests. A day has 17,000 segments, and a request to a bucket takes about 20 ms.</summary>
     public const int Parallelism = 8;
@@ -19,14 +19,11 @@ internal sealed class SegmentStore(BundleStore bundles, EtcdClusterIncarnation h
     /// <summary>
     /// Lists the etcd clusters that have a segment folder at a destination, even without a bundle. Names are not verified.
     /// </summary>
-    public static async Task<IEnumerable<EtcdClusterIncarnation>> HistoriesAsync(
+    public static async Task<IEnumerable<EtcdLineage>> HistoriesAsync(
         BundleStore bundles,
         Guid cluster,
         CancellationToken cancellationToken
-    ) =>
-        (await bundles.ListFoldersAsync(cancellationToken))
-            .Select(folder => EtcdClusterIncarnation.OfFolder(cluster, folder))
-            .OfType<EtcdClusterIncarnation>();
+    ) => (await bundles.ListFoldersAsync(cancellationToken)).Select(folder => EtcdLineage.OfFolder(cluster, folder)).OfType<EtcdLineage>();
 
     /// <summary>Orders a folder's segment files into chains, and ignores other files.</summary>
     public static SegmentChains ChainsOf(IEnumerable<StoredFile> files) =>
@@ -42,9 +39,9 @@ internal sealed class SegmentStore(BundleStore bundles, EtcdClusterIncarnation h
         ChainsOf(await _folder.ListAsync(SegmentName.Before(first), cancellationToken));
 
     /// <exception cref="InvalidDataException">The segment is damaged, renamed, or from another etcd cluster.</exception>
-    public async Task<BackupSegment> ReadAsync(SegmentName name, CancellationToken cancellationToken)
+    public async Task<Segment> ReadAsync(SegmentName name, CancellationToken cancellationToken)
     {
-        var segment = BackupSegment.Read(name, await _folder.ReadAsync(name.ToString(), cancellationToken));
+        var segment = Segment.Read(name, await _folder.ReadAsync(name.ToString(), cancellationToken));
         return segment.Misplaced(history) is { } why ? throw new InvalidDataException(why) : segment;
     }
 
@@ -52,7 +49,7 @@ internal sealed class SegmentStore(BundleStore bundles, EtcdClusterIncarnation h
     /// <param name="skip">Receives the path of each segment that was rejected on the way, and the reason.</param>
     public async Task<SegmentName?> FirstGenuineAsync(
         IEnumerable<SegmentName> names,
-        IReadOnlyList<ClusterKeySet> signers,
+        IReadOnlyList<SignerSet> signers,
         Action<string, string> skip,
         CancellationToken cancellationToken
     )
@@ -61,7 +58,7 @@ internal sealed class SegmentStore(BundleStore bundles, EtcdClusterIncarnation h
         {
             foreach (var (name, start) in some.Zip(await Task.WhenAll(some.Select(name => StartOfAsync(name, cancellationToken)))))
             {
-                if (BackupSegment.Objection(name, history, start, signers) is not { } why)
+                if (Segment.Objection(name, history, start, signers) is not { } why)
                     return name;
                 skip(history.PathOf(name), why);
             }
@@ -70,7 +67,7 @@ internal sealed class SegmentStore(BundleStore bundles, EtcdClusterIncarnation h
         return null;
     }
 
-    public Task AddAsync(BackupSegment segment, CancellationToken cancellationToken) =>
+    public Task AddAsync(Segment segment, CancellationToken cancellationToken) =>
         _folder.StoreAsync(segment.Name.ToString(), new MemoryStream(segment.Content), cancellationToken);
 
     /// <summary>Deletes segments, oldest first, until one is under Object Lock: the later ones are locked for even longer.</summary>

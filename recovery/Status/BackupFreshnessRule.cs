@@ -77,7 +77,7 @@ internal sealed class BackupFreshnessRule : IConditionRule
         yield return (NoticeReasons.BackupOnOneMachine, $"{fact} ({remedy})");
     }
 
-    private static string Newest(BackupSummaryStatus? backup) =>
+    private static string Newest(BackupStatus? backup) =>
         backup?.LastVerifiedAt is { } moment
             ? $"the newest verified backup is from {Rfc3339.Seconds(moment)}"
             : "there is no verified backup";
@@ -85,6 +85,5 @@ internal sealed class BackupFreshnessRule : IConditionRule
     private static string Paused(ControlPlane controlPlane) =>
         PauseAnnotation.IsBackupPaused(controlPlane) ? "; the schedule is paused; resume it with `cpctl backup resume`" : "";
 
-    private static string Reason(BackupSummaryStatus? backup) =>
-        backup?.Message is { } message ? $"; the last attempt failed {message}" : "";
+    private static string Reason(BackupStatus? backup) => backup?.Message is { } message ? $"; the last attempt failed {message}" : "";
 }

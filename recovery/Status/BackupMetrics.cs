@@ -84,7 +84,7 @@ public static class BackupMetrics
     {
         var changes = new ContinuousBackupLagRule(clockOffset);
         ControlPlane? Own() => leads() && controlPlanes.List() is [var one, ..] ? one : null;
-        BackupSummaryStatus? Reported() => Own()?.Status?.Backup;
+        BackupStatus? Reported() => Own()?.Status?.Backup;
         LastVerified.Observe(meter, () => Reported() is { } backup ? backup.LastVerifiedAt?.ToUnixTimeSeconds() ?? 0 : null);
         StaleAt.Observe(meter, () => Reported()?.StaleAt?.ToUnixTimeSeconds());
         Failures.Observe(meter, () => Reported()?.Failures);

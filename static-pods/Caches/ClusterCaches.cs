@@ -15,13 +15,7 @@ public sealed class ClusterCaches
 {
     /// <param name="clocks">Tracks the offset of each node's clock.</param>
     /// <param name="signers">Returns the CA keys on this node's disk, which authenticate revisions; null if there are none.</param>
-    public ClusterCaches(
-        IKubernetesClient client,
-        NodeClockOffsetTracker clocks,
-        Func<ClusterKeySet?> signers,
-        TimeProvider time,
-        ILoggerFactory loggers
-    )
+    public ClusterCaches(IKubernetesClient client, NodeClocks clocks, Func<SignerSet?> signers, TimeProvider time, ILoggerFactory loggers)
     {
         Informer<T> Of<T>(ResourceType<T> type, InformerOptions options, Func<T, T>? transform = null, Func<T, T, bool>? isRoutine = null)
             where T : class, IKubeObject =>
@@ -68,7 +62,7 @@ public sealed class ClusterCaches
     /// </summary>
     public Informer<ControlPlaneNode> Nodes { get; }
 
-    public NodeClockOffsetTracker Clocks { get; }
+    public NodeClocks Clocks { get; }
 
     public Informer<Secret> RevisionSecrets { get; }
 

@@ -13,11 +13,7 @@ public static class FileSourceReader
 {
     /// <summary>Fetches the files and reports their problems. No request is made if the spec names no object.</summary>
     /// <exception cref="KubernetesApiException">The API server refuses a request.</exception>
-    public static async Task<SecretAndConfigMapFiles> ReadAsync(
-        IKubernetesClient client,
-        ControlPlaneSpec spec,
-        CancellationToken cancellationToken
-    )
+    public static async Task<SourcedFiles> ReadAsync(IKubernetesClient client, ControlPlaneSpec spec, CancellationToken cancellationToken)
     {
         var objects = new Dictionary<ExtraFilesSource, IReadOnlyDictionary<string, byte[]>?>();
         foreach (var source in In(spec))
@@ -29,12 +25,12 @@ public static class FileSourceReader
                 );
         }
 
-        return SecretAndConfigMapFiles.Of(spec, objects);
+        return SourcedFiles.Of(spec, objects);
     }
 
     /// <summary>Reads the files from the given objects, for a cluster that has no API yet.</summary>
-    public static SecretAndConfigMapFiles Of(ControlPlaneSpec spec, IReadOnlyList<Secret> secrets, IReadOnlyList<ConfigMap> configMaps) =>
-        SecretAndConfigMapFiles.Of(
+    public static SourcedFiles Of(ControlPlaneSpec spec, IReadOnlyList<Secret> secrets, IReadOnlyList<ConfigMap> configMaps) =>
+        SourcedFiles.Of(
             spec,
             In(spec)
                 .ToDictionary(

@@ -29,7 +29,7 @@ public static class AgentLiveness
 
     /// <summary>Whether the node's last heartbeat is too old, or it has never sent one.</summary>
     /// <param name="node">The node, with its heartbeat converted to the clock of <paramref name="now"/> by
-    /// <c>NodeClockOffsetTracker</c>.</param>
+    /// <c>NodeClocks</c>.</param>
     public static bool IsSilent(ControlPlaneNode node, DateTimeOffset now) =>
         node.Status?.LastHeartbeat is not { } heartbeat || now - heartbeat >= Limit;
 

@@ -15,9 +15,9 @@ public static class DrainProgress
         var name = node.Metadata.Name;
         return node.Spec switch
         {
-            { Drain: { State: NodeDrainProgress.Blocked } drain } => $"{name} can't be drained for {drain.Reason}: "
+            { Drain: { State: NodeDrain.Blocked } drain } => $"{name} can't be drained for {drain.Reason}: "
                 + $"{drain.Message} (make room for these pods, or set spec.drain.afterTimeout of a NodePool to Proceed)",
-            { Drain: { State: NodeDrainProgress.Evicting } drain } =>
+            { Drain: { State: NodeDrain.Evicting } drain } =>
                 $"{name} is being drained for {drain.Reason}{(drain.Message is null ? "" : ": ")}{drain.Message}",
             { Drain: { } drain, Reboot: null } => $"{name} is drained for {drain.Reason}",
             { Reboot: null } => null,
@@ -29,7 +29,7 @@ public static class DrainProgress
 
     /// <summary>Describes the blocked drains, which need a user's action; null when there is none.</summary>
     public static string? Blocked(IEnumerable<ControlPlaneNode> nodes) =>
-        string.Join("; ", nodes.Where(node => node.Spec.Drain?.State == NodeDrainProgress.Blocked).Select(Of)) is { Length: > 0 } text
+        string.Join("; ", nodes.Where(node => node.Spec.Drain?.State == NodeDrain.Blocked).Select(Of)) is { Length: > 0 } text
             ? text
             : null;
 }

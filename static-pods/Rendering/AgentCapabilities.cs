@@ -130,7 +130,7 @@ public static class AgentCapabilities
     private static IReadOnlyList<string> RequiredBy(Revision? revision) =>
         revision is null
         || revision.Content.Files.Any(file =>
-            file.IsManifest && file.Text.Contains(NodeFilePaths.Paths.CredentialsDirectory, StringComparison.Ordinal)
+            file.IsManifest && file.Text.Contains(NodeFiles.Paths.CredentialsDirectory, StringComparison.Ordinal)
         )
             ? All
             : [];

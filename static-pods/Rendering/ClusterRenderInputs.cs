@@ -25,7 +25,7 @@ public sealed record ClusterRenderInputs(Guid ClusterId, string ControlPlaneEndp
     /// </summary>
     internal bool HasCredentials(IReadOnlyDictionary<string, string> extraArgs) =>
         HasComponentCredentials
-        && !extraArgs.Values.Any(value => value.Contains(NodeFilePaths.Paths.KubernetesDirectory + "/", StringComparison.Ordinal));
+        && !extraArgs.Values.Any(value => value.Contains(NodeFiles.Paths.KubernetesDirectory + "/", StringComparison.Ordinal));
 
     /// <summary>
     /// The rotation state of the cluster's CAs and keys, which determines what components must trust; null until a key is rotated.
@@ -40,8 +40,8 @@ public sealed record ClusterRenderInputs(Guid ClusterId, string ControlPlaneEndp
         Can(AgentCapabilities.PlainLoaderName) ? DynamicLoaderFileNames.Name : DynamicLoaderFileNames.EarlierName;
 
     /// <summary>The kubelet overrides from the pools of control-plane nodes, by node name.</summary>
-    public IReadOnlyDictionary<string, NodePoolKubeletOverrides> PoolKubelets { get; init; } =
-        new Dictionary<string, NodePoolKubeletOverrides>(StringComparer.Ordinal);
+    public IReadOnlyDictionary<string, PoolKubelet> PoolKubelets { get; init; } =
+        new Dictionary<string, PoolKubelet>(StringComparer.Ordinal);
 
     private bool Can(string capability) => Capabilities.Contains(capability, StringComparer.Ordinal);
 }

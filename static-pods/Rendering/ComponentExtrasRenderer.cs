@@ -55,7 +55,7 @@ internal static class ComponentExtrasRenderer
         return [new HostMount("files", Directory(component), type) { SeenAs = ComponentSpec.FilesDirectory }];
     }
 
-    private static string Directory(string component) => Path.Combine(NodeFilePaths.ConfigDirectory(component), Folder);
+    private static string Directory(string component) => Path.Combine(NodeFiles.ConfigDirectory(component), Folder);
 
     /// <summary>
     /// Converts an extra volume to a mount. A prefix keeps its name from colliding with a volume that a later release adds.

@@ -9,7 +9,7 @@ namespace Cpctl.StaticPods.Rendering;
 /// </summary>
 internal static class ComponentKeyHashes
 {
-    internal static string? Etcd(ClusterKeysStatus? keys) => RevisionKeyFingerprints.Mark(keys, [RotationTargetNames.Etcd]);
+    internal static string? Etcd(ClusterKeysStatus? keys) => RevisionKeys.Mark(keys, [RotationName.Etcd]);
 
     /// <summary>
     /// The hash of the keys whose change restarts kube-apiserver, which never reloads the files with which it signs tokens and encrypts
@@ -19,21 +19,15 @@ internal static class ComponentKeyHashes
     /// <param name="hasTokenSigner">Whether an external signer signs the tokens and supplies the accepted keys.</param>
     internal static string? ApiServer(ClusterKeysStatus? keys, bool hasTokenSigner) =>
         hasTokenSigner
-            ? RevisionKeyFingerprints.Mark(
+            ? RevisionKeys.Mark(
                 keys,
-                [RotationTargetNames.Cluster, RotationTargetNames.Etcd, RotationTargetNames.FrontProxy, RotationTargetNames.Encryption],
-                [RotationTargetNames.Encryption]
+                [RotationName.Cluster, RotationName.Etcd, RotationName.FrontProxy, RotationName.Encryption],
+                [RotationName.Encryption]
             )
-            : RevisionKeyFingerprints.Mark(
+            : RevisionKeys.Mark(
                 keys,
-                [
-                    RotationTargetNames.Cluster,
-                    RotationTargetNames.Etcd,
-                    RotationTargetNames.FrontProxy,
-                    RotationTargetNames.ServiceAccount,
-                    RotationTargetNames.Encryption,
-                ],
-                [RotationTargetNames.ServiceAccount, RotationTargetNames.Encryption]
+                [RotationName.Cluster, RotationName.Etcd, RotationName.FrontProxy, RotationName.ServiceAccount, RotationName.Encryption],
+                [RotationName.ServiceAccount, RotationName.Encryption]
             );
 
     /// <summary>
@@ -43,13 +37,13 @@ internal static class ComponentKeyHashes
     /// <param name="keys">The rotation state of the cluster's CAs and keys.</param>
     /// <param name="hasTokenSigner">Whether an external signer is used; the controller manager then signs no tokens.</param>
     internal static string? ControllerManager(ClusterKeysStatus? keys, bool hasTokenSigner) =>
-        RevisionKeyFingerprints.Mark(keys, [RotationTargetNames.Cluster], hasTokenSigner ? [] : [RotationTargetNames.ServiceAccount]);
+        RevisionKeys.Mark(keys, [RotationName.Cluster], hasTokenSigner ? [] : [RotationName.ServiceAccount]);
 
     /// <summary>
     /// The hash of the keys whose change restarts the component: the CAs of its kubeconfig, which it reads only at startup.
     /// </summary>
-    internal static string? Scheduler(ClusterKeysStatus? keys) => RevisionKeyFingerprints.Mark(keys, [RotationTargetNames.Cluster]);
+    internal static string? Scheduler(ClusterKeysStatus? keys) => RevisionKeys.Mark(keys, [RotationName.Cluster]);
 
     /// <inheritdoc cref="Scheduler"/>
-    internal static string? Kubelet(ClusterKeysStatus? keys) => RevisionKeyFingerprints.Mark(keys, [RotationTargetNames.Cluster]);
+    internal static string? Kubelet(ClusterKeysStatus? keys) => RevisionKeys.Mark(keys, [RotationName.Cluster]);
 }

@@ -11,16 +11,16 @@ namespace Cpctl.StaticPods.Rendering;
 /// </summary>
 internal static class KubeletArguments
 {
-    public static string Render(ControlPlaneSpec spec, JsonArray? taints, ClusterRenderInputs facts, NodePoolKubeletOverrides? pool = null)
+    public static string Render(ControlPlaneSpec spec, JsonArray? taints, ClusterRenderInputs facts, PoolKubelet? pool = null)
     {
         var trust = ComponentKeyHashes.Kubelet(facts.Keys);
         var version = ReleaseVersion.Parse(spec.Version);
         var flags = new FlagSet(KubernetesVersionTable.FixedFlags(ComponentNames.Kubelet, version))
         {
-            ["config"] = NodeFilePaths.Paths.KubeletConfigFile,
+            ["config"] = NodeFiles.Paths.KubeletConfigFile,
             ["hostname-override"] = NodePlaceholders.NodeName,
-            ["kubeconfig"] = facts.HasLocalEndpoint ? NodeFilePaths.Paths.LocalKubeletKubeconfig : NodeFilePaths.Paths.KubeletKubeconfig,
-            ["node-ip"] = SubnetListParser.IsDualStack(spec.Networking) ? NodePlaceholders.NodeIps : NodePlaceholders.NodeIp,
+            ["kubeconfig"] = facts.HasLocalEndpoint ? NodeFiles.Paths.LocalKubeletKubeconfig : NodeFiles.Paths.KubeletKubeconfig,
+            ["node-ip"] = Subnets.IsDualStack(spec.Networking) ? NodePlaceholders.NodeIps : NodePlaceholders.NodeIp,
         };
         if (spec.Images.Pause is { } pause && Takes("pod-infra-container-image"))
             flags["pod-infra-container-image"] = pause;
@@ -28,19 +28,15 @@ internal static class KubeletArguments
         if (taints is { Count: > 0 } && Takes("register-with-taints"))
             flags["register-with-taints"] = string.Join(',', taints.OfType<JsonObject>().Select(Taint));
 
-        flags.Override(
-            NodePoolKubeletOverrides
-                .Flags(spec.Kubelet, pool)
-                .Where(flag => pool?.Program is null || Takes(FlagNameNormalizer.Normalised(flag.Key)))
-        );
+        flags.Override(PoolKubelet.Flags(spec.Kubelet, pool).Where(flag => pool?.Program is null || Takes(FlagName.Normalised(flag.Key))));
         return $"""
                 # Written by cpctl from the ControlPlane object. Changes here are lost: set spec.kubelet instead.
                 CPCTL_KUBELET_ARGS="{string.Join(' ', flags.ToArguments())}"
 
                 """
-            + (trust is null ? "" : $"{RevisionKeyFingerprints.KubeletComment}{trust}. When they change, the agent restarts the kubelet.\n")
+            + (trust is null ? "" : $"{RevisionKeys.KubeletComment}{trust}. When they change, the agent restarts the kubelet.\n")
             + pool?.Program?.Lines
-            + (pool is null ? "" : $"{NodePoolKubeletOverrides.Mark}{pool.Id}\n");
+            + (pool is null ? "" : $"{PoolKubelet.Mark}{pool.Id}\n");
 
         bool Takes(string flag) => KubernetesVersionTable.Takes(ComponentNames.Kubelet, SettingKind.Flag, flag, version);
     }

@@ -18,7 +18,7 @@ public sealed record KubeletBinary(string Image, ReleaseVersion Version)
     /// <summary>The binary's path on the node. Each image has its own directory, whose name shows the version.</summary>
     public string Path =>
         System.IO.Path.Combine(
-            NodeFilePaths.Paths.KubeletProgramsDirectory,
+            NodeFiles.Paths.KubeletProgramsDirectory,
             $"v{Version}-{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(Image)))[..8]}",
             "kubelet"
         );
@@ -28,11 +28,11 @@ public sealed record KubeletBinary(string Image, ReleaseVersion Version)
 
     /// <summary>Describes the kubelet binary of an image; null if there is no image or its tag has no version.</summary>
     public static KubeletBinary? Of(string? image) =>
-        image is not null && ImageTagParser.Version(image) is { } version ? new(image, version) : null;
+        image is not null && ImageTag.Version(image) is { } version ? new(image, version) : null;
 
     /// <summary>
     /// Reads from the kubelet's environment file which image its binary comes from; null if the node uses the host's own kubelet.
     /// </summary>
     public static KubeletBinary? In(IEnumerable<RevisionFile> files) =>
-        Of(files.FirstOrDefault(file => file.Path == NodeFilePaths.Paths.KubeletEnvironmentFile)?.ValueAfter(Mark));
+        Of(files.FirstOrDefault(file => file.Path == NodeFiles.Paths.KubeletEnvironmentFile)?.ValueAfter(Mark));
 }

@@ -21,24 +21,20 @@ internal static class KubeletConfigRenderer
         ControlPlaneSpec spec,
         NodeRole role,
         ClusterRenderInputs facts,
-        NodePoolKubeletOverrides? pool = null
+        PoolKubelet? pool = null
     )
     {
         // Render for the kubelet's version, which may lag behind the spec's: a kubelet from an image is upgraded after the API servers.
         if (pool?.Program is { } program)
             spec = spec with { Version = $"v{program.Version}" };
-        var configuration = JsonNodeBuilder.Merge(Configuration(spec, role), pool?.Settings.Configuration);
+        var configuration = JsonTree.Merge(Configuration(spec, role), pool?.Settings.Configuration);
         if (role == NodeRole.ControlPlane)
             GracefulShutdown.ReserveHandOver(configuration, spec);
         return
         [
+            new(NodeFiles.Paths.KubeletConfigFile, ComponentNames.Kubelet, Yaml.Write(JsonTree.Canonical(ForRelease(configuration, spec)))),
             new(
-                NodeFilePaths.Paths.KubeletConfigFile,
-                ComponentNames.Kubelet,
-                YamlJsonConverter.Write(JsonNodeBuilder.Canonical(ForRelease(configuration, spec)))
-            ),
-            new(
-                NodeFilePaths.Paths.KubeletEnvironmentFile,
+                NodeFiles.Paths.KubeletEnvironmentFile,
                 ComponentNames.Kubelet,
                 KubeletArguments.Render(spec, (JsonArray?)configuration[Taints], facts, pool)
             ),
@@ -67,11 +63,11 @@ internal static class KubeletConfigRenderer
             {
                 ["anonymous"] = new JsonObject { ["enabled"] = false },
                 ["webhook"] = new JsonObject { ["enabled"] = true },
-                ["x509"] = new JsonObject { ["clientCAFile"] = NodeFilePaths.ClusterAuthority },
+                ["x509"] = new JsonObject { ["clientCAFile"] = NodeFiles.ClusterAuthority },
             },
             ["authorization"] = new JsonObject { ["mode"] = "Webhook" },
             ["cgroupDriver"] = "systemd",
-            ["clusterDNS"] = JsonNodeBuilder.Strings([ServiceNetwork.ClusterDns(spec.Networking.ServiceSubnet)]),
+            ["clusterDNS"] = JsonTree.Strings([ServiceNetwork.ClusterDns(spec.Networking.ServiceSubnet)]),
             ["clusterDomain"] = spec.Networking.DnsDomain,
             ["readOnlyPort"] = 0,
 
@@ -79,10 +75,10 @@ internal static class KubeletConfigRenderer
             // certificate by itself. For a renewed serving certificate, the agent restarts the kubelet if necessary.
             ["rotateCertificates"] = false,
             ["serverTLSBootstrap"] = false,
-            ["staticPodPath"] = NodeFilePaths.Paths.ManifestsDirectory,
-            ["tlsCertFile"] = Path.Combine(NodeFilePaths.Paths.KubeletPkiDirectory, "kubelet.crt"),
-            ["tlsCipherSuites"] = JsonNodeBuilder.Strings(CipherSuites.Names),
-            ["tlsPrivateKeyFile"] = Path.Combine(NodeFilePaths.Paths.KubeletPkiDirectory, "kubelet.key"),
+            ["staticPodPath"] = NodeFiles.Paths.ManifestsDirectory,
+            ["tlsCertFile"] = Path.Combine(NodeFiles.Paths.KubeletPkiDirectory, "kubelet.crt"),
+            ["tlsCipherSuites"] = JsonTree.Strings(CipherSuites.Names),
+            ["tlsPrivateKeyFile"] = Path.Combine(NodeFiles.Paths.KubeletPkiDirectory, "kubelet.key"),
         };
         foreach (var (field, value) in KubernetesVersionTable.FixedFields(ComponentNames.Kubelet, ReleaseVersion.Parse(spec.Version)))
             configuration[field] = value;
@@ -103,7 +99,7 @@ internal static class KubeletConfigRenderer
             );
         }
 
-        return JsonNodeBuilder.Merge(configuration, spec.Kubelet?.Configuration);
+        return JsonTree.Merge(configuration, spec.Kubelet?.Configuration);
     }
 
     /// <summary>Removes the fields that this release does not know yet or accepts only as flags.</summary>

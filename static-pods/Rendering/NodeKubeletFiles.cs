@@ -8,7 +8,7 @@ namespace Cpctl.StaticPods.Rendering;
 /// </summary>
 public static class NodeKubeletFiles
 {
-    private static readonly string Kubelets = Path.Combine(NodeFilePaths.Paths.ConfigDirectory, "kubelets") + "/";
+    private static readonly string Kubelets = Path.Combine(NodeFiles.Paths.ConfigDirectory, "kubelets") + "/";
 
     /// <summary>Moves the kubelet's files to the paths at which a revision stores them for one node.</summary>
     public static IEnumerable<RevisionFile> For(string node, IEnumerable<RevisionFile> files) =>

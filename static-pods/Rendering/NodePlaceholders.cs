@@ -52,9 +52,9 @@ public static partial class NodePlaceholders
         var filled = file with
         {
             Path = InPlace(file.Path),
-            Text = WithRuntime(file.Component, InPlace(file.Text), node.RuntimeSocket ?? ContainerRuntimeSocketPaths.Containerd),
+            Text = WithRuntime(file.Component, InPlace(file.Text), node.RuntimeSocket ?? RuntimeSockets.Containerd),
         };
-        return filled.Path == NodeFilePaths.Paths.KubeletConfigFile
+        return filled.Path == NodeFiles.Paths.KubeletConfigFile
             ? filled with
             {
                 Text = KubeletConfigRenderer.WithResolver(filled.Text, node.ResolverFile),
@@ -89,9 +89,9 @@ public static partial class NodePlaceholders
     private static string WithRuntime(string component, string text, string socket) =>
         component switch
         {
-            ComponentNames.Kubelet => text.Replace(ContainerRuntimeSocketPaths.Containerd, socket, StringComparison.Ordinal),
+            ComponentNames.Kubelet => text.Replace(RuntimeSockets.Containerd, socket, StringComparison.Ordinal),
             ComponentNames.Agent => text.Replace(
-                Path.GetDirectoryName(ContainerRuntimeSocketPaths.Containerd)!,
+                Path.GetDirectoryName(RuntimeSockets.Containerd)!,
                 Path.GetDirectoryName(socket),
                 StringComparison.Ordinal
             ),

@@ -23,7 +23,7 @@ public sealed record PodStartRequirements(IReadOnlyList<string> Images, int User
     {
         try
         {
-            var spec = YamlJsonConverter.Read(manifest)?["spec"] ?? throw new InvalidDataException("a manifest has no spec");
+            var spec = Yaml.Read(manifest)?["spec"] ?? throw new InvalidDataException("a manifest has no spec");
             var containers = new[] { "initContainers", "containers" }.SelectMany(list => spec[list] as JsonArray ?? []).ToList();
             return new(
                 [

@@ -12,7 +12,7 @@ namespace Cpctl.StaticPods.Rendering;
 public static class RevisionRenderer
 {
     /// <summary>Renders the files of a control-plane node.</summary>
-    /// <param name="spec">A spec with defaults applied that has passed <c>ControlPlaneSpecValidator.Check</c>.</param>
+    /// <param name="spec">A spec with defaults applied that has passed <c>SpecRules.Check</c>.</param>
     /// <param name="facts">The inputs besides the spec.</param>
     public static RevisionContent Render(ControlPlaneSpec spec, ClusterRenderInputs facts)
     {
@@ -23,8 +23,8 @@ public static class RevisionRenderer
             .. facts.PoolKubelets.SelectMany(node =>
                 NodeKubeletFiles.For(node.Key, KubeletConfigRenderer.Render(spec, NodeRole.ControlPlane, facts, node.Value))
             ),
-            AgentAppliedSettings.Render(spec, facts),
-            .. RevisionKeyFingerprints.Render(facts.Keys),
+            NodeSettings.Render(spec, facts),
+            .. RevisionKeys.Render(facts.Keys),
             Manifest(StaticPod.Etcd, EtcdManifest.Render(spec, ComponentKeyHashes.Etcd(facts.Keys), facts)),
             Manifest(
                 StaticPod.ApiServer,
@@ -70,24 +70,24 @@ public static class RevisionRenderer
     public static RevisionContent RenderWorker(
         ControlPlaneSpec spec,
         ClusterRenderInputs facts,
-        NodePoolKubeletOverrides? pool = null,
+        PoolKubelet? pool = null,
         string? settings = null
     )
     {
-        var file = AgentAppliedSettings.Render(spec.WithTrialVersion(null), facts);
+        var file = NodeSettings.Render(spec.WithTrialVersion(null), facts);
         return RevisionContent.Of([
             .. KubeletConfigRenderer.Render(spec, NodeRole.Worker, facts, pool),
             file with
             {
                 Text = $"{file.Text}{WorkerSettings.Mark}{settings ?? WorkerSettings.Write(spec, facts.CpctlImage)}\n",
             },
-            .. RevisionKeyFingerprints.Render(RevisionKeyFingerprints.OfWorker(facts.Keys)),
+            .. RevisionKeys.Render(RevisionKeys.OfWorker(facts.Keys)),
             Manifest(StaticPod.Agent, AgentManifest.Render(spec, facts, NodeRole.Worker)),
         ]);
     }
 
-    private static RevisionFile Manifest(StaticPod pod, string text) => new(NodeFilePaths.Manifest(pod), pod.Component, text);
+    private static RevisionFile Manifest(StaticPod pod, string text) => new(NodeFiles.Manifest(pod), pod.Component, text);
 
     private static RevisionFile Config(string component, string name, string text) =>
-        new(Path.Combine(NodeFilePaths.ConfigDirectory(component), name), component, text);
+        new(Path.Combine(NodeFiles.ConfigDirectory(component), name), component, text);
 }

@@ -11,7 +11,7 @@ public static class ServiceNetwork
     /// <summary>The address at <paramref name="index"/> in <paramref name="subnet"/>; with dual stack, in its first range.</summary>
     /// <exception cref="FormatException">The text is not a subnet in CIDR notation.</exception>
     public static string Address(string subnet, int index) =>
-        IpRange.TryParse(SubnetListParser.Primary(subnet), out var range)
+        IpRange.TryParse(Subnets.Primary(subnet), out var range)
             ? range.AddressAt(index).ToString()
             : throw new FormatException($"\"{subnet}\" is not a subnet in CIDR notation");
 }

@@ -98,7 +98,7 @@ internal sealed record HostMount(string Name, string Path, string Type = "Direct
     /// host.
     /// </summary>
     public static HostMount Credentials(string component) =>
-        new("credentials", NodeFilePaths.Paths.Credentials(component)) { SeenAs = NodeFilePaths.Paths.KubernetesDirectory };
+        new("credentials", NodeFiles.Paths.Credentials(component)) { SeenAs = NodeFiles.Paths.KubernetesDirectory };
 
     /// <summary>
     /// Mounts the socket directories of KMS plugins. They are created if missing, because a plugin may start after the pod at boot.

@@ -11,7 +11,7 @@ internal static class StaticPodManifestRenderer
 {
     public static string Render(StaticPodDefinition pod) =>
         Unquote(
-            YamlJsonConverter.Write(
+            Yaml.Write(
                 new JsonObject
                 {
                     ["apiVersion"] = "v1",
@@ -49,7 +49,7 @@ internal static class StaticPodManifestRenderer
             metadata["labels"]!["cpctl.dev/agent-feature"] = feature;
 
         if (pod.Trust is { } trust)
-            metadata["annotations"] = new JsonObject { [RevisionKeyFingerprints.Annotation] = trust };
+            metadata["annotations"] = new JsonObject { [RevisionKeys.Annotation] = trust };
 
         return metadata;
     }
@@ -82,7 +82,7 @@ internal static class StaticPodManifestRenderer
             ["name"] = pod.Container ?? pod.Component,
             ["image"] = pod.Image,
             ["imagePullPolicy"] = "IfNotPresent",
-            ["command"] = JsonNodeBuilder.Strings(pod.Command),
+            ["command"] = JsonTree.Strings(pod.Command),
         };
         if (pod.Environment.Count > 0)
         {

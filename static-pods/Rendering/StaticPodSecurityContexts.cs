@@ -20,7 +20,7 @@ public static class StaticPodSecurityContexts
             rights["drop"] = new JsonArray { (JsonNode)"ALL" };
 
         if (capabilities is { Count: > 0 })
-            rights["add"] = JsonNodeBuilder.Strings(capabilities);
+            rights["add"] = JsonTree.Strings(capabilities);
 
         var context = new JsonObject
         {

@@ -35,7 +35,7 @@ public static class WorkerSettings
         // Omit podNetwork if it is unset, so that the hash that identifies the settings of existing workers does not change.
         if (all["podNetwork"] is { } podNetwork)
             settings["podNetwork"] = podNetwork.DeepClone();
-        return JsonNodeBuilder.Canonical(settings).ToJsonString();
+        return JsonTree.Canonical(settings).ToJsonString();
     }
 
     /// <summary>
@@ -64,5 +64,5 @@ public static class WorkerSettings
         files.FirstOrDefault(file => file.Component == ComponentNames.Settings)?.ValueAfter(Mark);
 
     /// <summary>The id of serialized worker settings, by which a worker reports which settings it runs; null if there is no text.</summary>
-    public static string? IdOf(string? text) => NodePoolKubeletOverrides.IdOf(text);
+    public static string? IdOf(string? text) => PoolKubelet.IdOf(text);
 }

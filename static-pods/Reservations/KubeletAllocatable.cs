@@ -17,7 +17,7 @@ public static class KubeletAllocatable
     /// <exception cref="YamlFormatException">The configuration is malformed.</exception>
     public static ResourceAmounts Allocatable(ResourceAmounts capacity, string configuration, string environment)
     {
-        var fields = YamlJsonConverter.Read(configuration) as JsonObject ?? [];
+        var fields = Yaml.Read(configuration) as JsonObject ?? [];
         var flags = environment
             .Split([' ', '"', '\n'])
             .Select(word => word.Split('=', 2))

@@ -43,7 +43,7 @@ public readonly record struct ResourceAmounts(long Cpu, long Memory, long Pods)
     {
         try
         {
-            return OfPod(YamlJsonConverter.Read(text));
+            return OfPod(Yaml.Read(text));
         }
         catch (Exception e) when (e is YamlFormatException or InvalidOperationException)
         {

@@ -10,9 +10,9 @@ public static class RevisionPathCheck
 {
     private static readonly (string Directory, bool HasLevels)[] Roots =
     [
-        (NodeFilePaths.Paths.ManifestsDirectory, false),
-        (NodeFilePaths.Paths.KubeletDirectory, false),
-        (NodeFilePaths.Paths.ConfigDirectory, true),
+        (NodeFiles.Paths.ManifestsDirectory, false),
+        (NodeFiles.Paths.KubeletDirectory, false),
+        (NodeFiles.Paths.ConfigDirectory, true),
     ];
 
     /// <param name="path">An absolute path on the node; it may contain placeholders.</param>

@@ -38,7 +38,7 @@ public static class RevisionSecret
 
     /// <param name="signers">The keys that sign the revision, so that nodes accept it; null if this node has none.</param>
     /// <exception cref="CpctlException">The content is too large for a Secret.</exception>
-    public static Secret Of(Revision revision, ClusterKeySet? signers)
+    public static Secret Of(Revision revision, SignerSet? signers)
     {
         var bytes = RevisionJson.Write(revision);
         var compress = bytes.Length >= CompressFrom;
@@ -89,10 +89,10 @@ public static class RevisionSecret
     /// <summary>Reads a revision and verifies that a node may apply it.</summary>
     /// <param name="own">The CA keys on this node's disk, which verify the revision; null if there are none yet.</param>
     /// <exception cref="InvalidDataException">The Secret holds no revision, or one that no operator of this cluster created.</exception>
-    public static Revision ReadVerified(Secret secret, ClusterKeySet? own)
+    public static Revision ReadVerified(Secret secret, SignerSet? own)
     {
         var revision = Read(secret);
-        return RevisionSignatureResult.Of(secret, revision, own) is RevisionSignatureResult.UntrustedRevision foreign
+        return RevisionSignatureResult.Of(secret, revision, own) is RevisionSignatureResult.Untrusted foreign
             ? throw new InvalidDataException(
                 $"Secret {Namespace}/{secret.Metadata.Name} is not used: {foreign.Why}. "
                     + "The leading operator signs it or recreates it (see docs/security.md). "

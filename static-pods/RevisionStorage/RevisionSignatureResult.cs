@@ -16,29 +16,29 @@ internal abstract record RevisionSignatureResult
     /// <param name="IsSignedByAll">
     /// Whether every currently trusted CA has signed it. If not, it must be re-signed before its signing CA is retired.
     /// </param>
-    internal sealed record VerifiedRevision(bool IsSignedByAll) : RevisionSignatureResult;
+    internal sealed record Verified(bool IsSignedByAll) : RevisionSignatureResult;
 
     /// <summary>The revision is unsigned because an older cpctl created it, and this node does not require signatures yet.</summary>
     internal sealed record UnsignedRevision : RevisionSignatureResult;
 
     /// <param name="Why">Why the revision is refused, as a clause.</param>
-    internal sealed record UntrustedRevision(string Why) : RevisionSignatureResult;
+    internal sealed record Untrusted(string Why) : RevisionSignatureResult;
 
     /// <param name="secret">The published Secret.</param>
     /// <param name="revision">The revision in that Secret.</param>
     /// <param name="own">The CA keys on this node's disk; null if there are none yet, in which case nothing can be verified.</param>
-    internal static RevisionSignatureResult Of(Secret secret, Revision revision, ClusterKeySet? own)
+    internal static RevisionSignatureResult Of(Secret secret, Revision revision, SignerSet? own)
     {
         if (own is null)
             return new UnsignedRevision();
 
         if (RevisionSignatures.Of(secret) is not { } signatures)
-            return own.IsAuthenticated ? new UntrustedRevision("no control-plane node of this cluster signed it") : new UnsignedRevision();
+            return own.IsAuthenticated ? new Untrusted("no control-plane node of this cluster signed it") : new UnsignedRevision();
 
         var content = RevisionSignatures.Content(revision, own.ClusterId);
         var authorities = own.Cluster.Trusted.Select(authority => authority.Certificate).ToArray();
         return !ClusterCaSignatures.IsSignedBy(signatures, authorities, content)
-            ? new UntrustedRevision("it has no valid signature of the cluster CA for this number and content")
-            : new VerifiedRevision(authorities.All(authority => ClusterCaSignatures.IsSignedBy(signatures, [authority], content)));
+            ? new Untrusted("it has no valid signature of the cluster CA for this number and content")
+            : new Verified(authorities.All(authority => ClusterCaSignatures.IsSignedBy(signatures, [authority], content)));
     }
 }

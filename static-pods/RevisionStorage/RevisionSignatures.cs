@@ -16,7 +16,7 @@ internal static class RevisionSignatures
     internal const string Annotation = "cpctl.dev/revision-signatures";
 
     /// <summary>Returns the annotation's value, with a signature by every trusted key of the cluster CA.</summary>
-    internal static string Sign(Revision revision, ClusterKeySet signers) =>
+    internal static string Sign(Revision revision, SignerSet signers) =>
         JsonSerializer.Serialize(
             new Dictionary<string, byte[]>(ClusterCaSignatures.Sign(signers, Content(revision, signers.ClusterId)), StringComparer.Ordinal),
             RevisionJsonContext.Default.DictionaryStringByteArray

@@ -12,9 +12,9 @@ namespace Cpctl.StaticPods.RevisionStorage;
 /// </summary>
 /// <param name="secrets">An informer with the options in <see cref="Watch"/>.</param>
 /// <param name="signers">Returns the CA keys on this node's disk, against which revisions are verified; null if there are none.</param>
-public sealed class RevisionStore(Informer<Secret> secrets, Func<ClusterKeySet?> signers)
+public sealed class RevisionStore(Informer<Secret> secrets, Func<SignerSet?> signers)
 {
-    private readonly Dictionary<long, RevisionCacheEntry> _judged = [];
+    private readonly Dictionary<long, CacheEntry> _judged = [];
     private readonly Lock _gate = new();
 
     /// <summary>The informer options that select the revision Secrets.</summary>
@@ -45,7 +45,7 @@ public sealed class RevisionStore(Informer<Secret> secrets, Func<ClusterKeySet?>
 
     /// <summary>The etcd version of a revision; null if there is no such revision.</summary>
     public ReleaseVersion? EtcdOf(long number) =>
-        Find(number) is { } revision ? ReleaseVersion.TryParse(AgentAppliedSettings.Of(revision).EtcdVersion) : null;
+        Find(number) is { } revision ? ReleaseVersion.TryParse(NodeSettings.Of(revision).EtcdVersion) : null;
 
     /// <summary>Secrets that have a revision's name but were not created by an operator of this cluster.</summary>
     internal IReadOnlyList<RefusedRevision> Refused() =>
@@ -59,12 +59,12 @@ public sealed class RevisionStore(Informer<Secret> secrets, Func<ClusterKeySet?>
     internal IReadOnlyList<Revision> ToSign() =>
         [.. Entries().Where(entry => entry.ToSign).Select(entry => entry.Revision).OfType<Revision>()];
 
-    private RevisionCacheEntry? EntryOf(long number) =>
+    private CacheEntry? EntryOf(long number) =>
         secrets.Get(RevisionSecret.Namespace, RevisionSecret.NameOf(number)) is { } secret ? Judge(secret, number) : null;
 
-    private List<RevisionCacheEntry> Entries()
+    private List<CacheEntry> Entries()
     {
-        List<RevisionCacheEntry> all =
+        List<CacheEntry> all =
         [
             .. from secret in secrets.List()
             let number = RevisionSecret.NumberOf(secret)
@@ -80,7 +80,7 @@ public sealed class RevisionStore(Informer<Secret> secrets, Func<ClusterKeySet?>
         return all;
     }
 
-    private RevisionCacheEntry Judge(Secret secret, long number)
+    private CacheEntry Judge(Secret secret, long number)
     {
         var own = signers();
         lock (_gate)
@@ -100,46 +100,25 @@ public sealed class RevisionStore(Informer<Secret> secrets, Func<ClusterKeySet?>
     /// </summary>
     internal string? RefusalOf(Secret secret, long number) => Judge(secret, number, signers()).Refusal;
 
-    private static RevisionCacheEntry Judge(Secret secret, long number, ClusterKeySet? own)
+    private static CacheEntry Judge(Secret secret, long number, SignerSet? own)
     {
         try
         {
             var revision = RevisionSecret.Read(secret);
             return RevisionSignatureResult.Of(secret, revision, own) switch
             {
-                RevisionSignatureResult.UntrustedRevision foreign => new RevisionCacheEntry(
-                    secret,
-                    own,
-                    number,
-                    null,
-                    foreign.Why,
-                    ToSign: false
-                ),
-                RevisionSignatureResult.VerifiedRevision genuine => new RevisionCacheEntry(
-                    secret,
-                    own,
-                    number,
-                    revision,
-                    null,
-                    !genuine.IsSignedByAll
-                ),
-                _ => new RevisionCacheEntry(secret, own, number, revision, null, ToSign: own is not null),
+                RevisionSignatureResult.Untrusted foreign => new CacheEntry(secret, own, number, null, foreign.Why, ToSign: false),
+                RevisionSignatureResult.Verified genuine => new CacheEntry(secret, own, number, revision, null, !genuine.IsSignedByAll),
+                _ => new CacheEntry(secret, own, number, revision, null, ToSign: own is not null),
             };
         }
         catch (Exception e) when (e is InvalidDataException or CryptographicException)
         {
-            return new RevisionCacheEntry(secret, own, number, null, e.Message, ToSign: false);
+            return new CacheEntry(secret, own, number, null, e.Message, ToSign: false);
         }
     }
 
-    private sealed record RevisionCacheEntry(
-        Secret Secret,
-        ClusterKeySet? Own,
-        long Number,
-        Revision? Revision,
-        string? Refusal,
-        bool ToSign
-    );
+    private sealed record CacheEntry(Secret Secret, SignerSet? Own, long Number, Revision? Revision, string? Refusal, bool ToSign);
 }
 
 /// <param name="Secret">A Secret with a revision's name.</param>

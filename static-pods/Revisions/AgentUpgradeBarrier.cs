@@ -29,6 +29,6 @@ internal static class AgentUpgradeBarrier
             && !PauseAnnotation.IsRolloutPaused(controlPlane)
             && !members.Exists(node => node.Status?.FailedRevision == latest.Number || AgentLiveness.IsSilent(node, now))
             && members.Exists(node => node.Status?.CurrentRevision != latest.Number && AgentCapabilities.LacksCapacityCheck(node))
-            && ComponentImages.OfAgent(latest) == ComponentImages.OfAgent(Revision.After(latest, content));
+            && Images.OfAgent(latest) == Images.OfAgent(Revision.After(latest, content));
     }
 }

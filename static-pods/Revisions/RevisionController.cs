@@ -24,7 +24,7 @@ public sealed partial class RevisionController : ControlPlaneControllerBase
     private readonly SpecInputCaches _caches;
     private readonly SpecRevisionComparison _ofSpec;
     private readonly RevisionSecretRepair _authenticity;
-    private readonly Func<ClusterKeySet?> _signers;
+    private readonly Func<SignerSet?> _signers;
     private readonly RevisionDebounce _burst;
 
     /// <summary>Whether the last reconciliation rejected the spec.</summary>
@@ -43,7 +43,7 @@ public sealed partial class RevisionController : ControlPlaneControllerBase
         SpecInputCaches caches,
         SpecRevisionComparison ofSpec,
         RevisionsOnDisk disk,
-        Func<ClusterKeySet?> signers,
+        Func<SignerSet?> signers,
         TimeProvider time,
         ILogger<RevisionController> logger
     )
@@ -85,11 +85,7 @@ public sealed partial class RevisionController : ControlPlaneControllerBase
             return ReconcileResult.After(wait);
 
         var files = await FileSourceReader.ReadAsync(_client, controlPlane.Spec, cancellationToken);
-        IReadOnlyList<ConfigProblem> problems =
-        [
-            .. ControlPlaneSpecValidator.CheckInCluster(controlPlane.Spec, _caches),
-            .. files.Problems,
-        ];
+        IReadOnlyList<ConfigProblem> problems = [.. SpecRules.CheckInCluster(controlPlane.Spec, _caches), .. files.Problems];
         _isRefused = problems.Count > 0;
         if (_isRefused)
         {
@@ -100,12 +96,12 @@ public sealed partial class RevisionController : ControlPlaneControllerBase
         var latest = _caches.Revisions.Latest();
         _isMoving = _ofSpec.MoveOf(controlPlane, latest) is not null;
         var content = _ofSpec.Render(controlPlane, latest, files.Files);
-        var isNewest = latest is not null && latest.Number >= UsedRevisionNumbers.HighestReferenced(controlPlane, _caches.Nodes.List());
+        var isNewest = latest is not null && latest.Number >= RevisionNumbers.HighestReferenced(controlPlane, _caches.Nodes.List());
         var isCurrent = isNewest && latest!.Content.Hash == content.Hash;
         if (isNewest && !isCurrent && AgentUpgradeBarrier.Holds(controlPlane, latest!, content, _caches.Nodes.List(), Time.GetUtcNow()))
             return ReconcileResult.After(TimeSpan.FromSeconds(5));
 
-        if (latest is not null && UpgradeTrialVersionRule.Holds(controlPlane, AgentAppliedSettings.Of(latest)))
+        if (latest is not null && TrialRule.Holds(controlPlane, NodeSettings.Of(latest)))
             return ReconcileResult.After(TimeSpan.FromSeconds(1));
 
         var made = isCurrent ? null : await CreateAsync(controlPlane, latest, content, cancellationToken);
@@ -190,7 +186,7 @@ public sealed partial class RevisionController : ControlPlaneControllerBase
     private async Task<bool> RestoreDeletedAsync(ControlPlane controlPlane, CancellationToken cancellationToken)
     {
         var isBehind = false;
-        foreach (var number in UsedRevisionNumbers.Missing(_caches.Revisions.Numbers(), controlPlane, _caches.Nodes.List()))
+        foreach (var number in RevisionNumbers.Missing(_caches.Revisions.Numbers(), controlPlane, _caches.Nodes.List()))
         {
             if (_authenticity.OnDisk(number) is { } revision)
             {
@@ -200,7 +196,7 @@ public sealed partial class RevisionController : ControlPlaneControllerBase
                 else
                     await _authenticity.RepairUncachedAsync(controlPlane, number, cancellationToken);
             }
-            else if (number == UsedRevisionNumbers.HighestReferenced(controlPlane, _caches.Nodes.List()))
+            else if (number == RevisionNumbers.HighestReferenced(controlPlane, _caches.Nodes.List()))
             {
                 // The newest revision is neither cached nor on disk. Ask the API server, in case only the cache misses its Secret.
                 isBehind |= await _authenticity.RepairUncachedAsync(controlPlane, number, cancellationToken);
@@ -238,10 +234,8 @@ public sealed partial class RevisionController : ControlPlaneControllerBase
         var revision = Revision.After(
             latest,
             content,
-            UsedRevisionNumbers.Highest(_caches.Revisions.Numbers(), controlPlane, nodes),
-            RolloutNodeStateBuilder.Read(nodes, controlPlane, Time.GetUtcNow()).Any(node => node.IsBusy)
-                ? []
-                : _caches.Revisions.Running(nodes)
+            RevisionNumbers.Highest(_caches.Revisions.Numbers(), controlPlane, nodes),
+            RolloutNodeList.Read(nodes, controlPlane, Time.GetUtcNow()).Any(node => node.IsBusy) ? [] : _caches.Revisions.Running(nodes)
         );
         if (!await TryCreateAsync(revision, cancellationToken))
         {

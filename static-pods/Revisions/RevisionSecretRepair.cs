@@ -22,7 +22,7 @@ internal sealed partial class RevisionSecretRepair(
     EventRecorder recorder,
     RevisionStore revisions,
     RevisionsOnDisk disk,
-    Func<ClusterKeySet?> signers,
+    Func<SignerSet?> signers,
     ILogger logger
 )
 {
@@ -57,7 +57,7 @@ internal sealed partial class RevisionSecretRepair(
         return unsigned.Count > 0;
     }
 
-    private Task<Secret> SignAsync(Revision revision, ClusterKeySet own, CancellationToken cancellationToken)
+    private Task<Secret> SignAsync(Revision revision, SignerSet own, CancellationToken cancellationToken)
     {
         var annotations = new JsonObject { [RevisionSignatures.Annotation] = RevisionSignatures.Sign(revision, own) };
         return client.MergePatchAsync(

@@ -12,7 +12,7 @@ namespace Cpctl.StaticPods.Revisions;
 /// <param name="nodes">Lists all ControlPlaneNodes, for their agents' capabilities and their pools' kubelet settings.</param>
 public sealed class SpecRevisionComparison(ClusterRenderInputs facts, Func<IReadOnlyList<ControlPlaneNode>> nodes, TimeProvider time)
 {
-    private static readonly SortedDictionary<string, NodePoolKubeletOverrides> NoPools = new(StringComparer.Ordinal);
+    private static readonly SortedDictionary<string, PoolKubelet> NoPools = new(StringComparer.Ordinal);
 
     private readonly Lock _gate = new();
     private (string? Uid, long? Generation, DateTimeOffset? Target, long? Keys, string Capabilities, string Pools, string? Endpoint)? _key;
@@ -29,7 +29,7 @@ public sealed class SpecRevisionComparison(ClusterRenderInputs facts, Func<IRead
     }
 
     /// <summary>Renders the revision content for the current spec.</summary>
-    /// <param name="controlPlane">Must carry an effective spec that has passed <see cref="ControlPlaneSpecValidator.Check"/>.</param>
+    /// <param name="controlPlane">Must carry an effective spec that has passed <see cref="SpecRules.Check"/>.</param>
     /// <param name="latest">
     /// The newest revision. It supplies the keys if the ControlPlane was recreated and its status has none yet, and the cpctl image that
     /// bootstrap chose if the spec names none.
@@ -37,7 +37,7 @@ public sealed class SpecRevisionComparison(ClusterRenderInputs facts, Func<IRead
     /// <param name="files">Component files from Secrets and ConfigMaps.</param>
     public RevisionContent Render(ControlPlane controlPlane, Revision? latest, IReadOnlyList<RevisionFile> files)
     {
-        var keys = controlPlane.Status?.Keys ?? (latest is null ? null : RevisionKeyFingerprints.Of(latest));
+        var keys = controlPlane.Status?.Keys ?? (latest is null ? null : RevisionKeys.Of(latest));
         var all = nodes();
         var capabilities = AgentCapabilities.Of(all, latest);
         var pools = capabilities.Contains(AgentCapabilities.NodeKubelets, StringComparer.Ordinal) ? PoolKubelets(all) : NoPools;
@@ -66,8 +66,7 @@ public sealed class SpecRevisionComparison(ClusterRenderInputs facts, Func<IRead
                     spec,
                     facts with
                     {
-                        CpctlImage =
-                            facts.CpctlImage.Length > 0 || latest is null ? facts.CpctlImage : ComponentImages.OfAgent(latest) ?? "",
+                        CpctlImage = facts.CpctlImage.Length > 0 || latest is null ? facts.CpctlImage : Images.OfAgent(latest) ?? "",
                         Keys = keys,
                         Capabilities = capabilities,
                         PoolKubelets = pools,
@@ -82,21 +81,19 @@ public sealed class SpecRevisionComparison(ClusterRenderInputs facts, Func<IRead
     }
 
     /// <summary>The cluster's API endpoint (host:port) in the newest revision; null while there is no revision.</summary>
-    public static string? EndpointOf(Revision? latest) => latest is null ? null : AgentAppliedSettings.Of(latest).ControlPlaneEndpoint;
+    public static string? EndpointOf(Revision? latest) => latest is null ? null : NodeSettings.Of(latest).ControlPlaneEndpoint;
 
     /// <summary>The pending change of the API endpoint; null if the spec and the newest revision have the same endpoint.</summary>
-    public ControlPlaneEndpointMigration? MoveOf(ControlPlane controlPlane, Revision? latest) =>
-        latest is null
-            ? null
-            : ControlPlaneEndpointMigration.Of(controlPlane, latest.Number, AgentAppliedSettings.Of(latest), nodes(), time.GetUtcNow());
+    public EndpointMove? MoveOf(ControlPlane controlPlane, Revision? latest) =>
+        latest is null ? null : EndpointMove.Of(controlPlane, latest.Number, NodeSettings.Of(latest), nodes(), time.GetUtcNow());
 
     /// <summary>Collects the pools' kubelet settings for control-plane nodes. Workers are left out: they render their own files.</summary>
-    private static SortedDictionary<string, NodePoolKubeletOverrides> PoolKubelets(IEnumerable<ControlPlaneNode> all)
+    private static SortedDictionary<string, PoolKubelet> PoolKubelets(IEnumerable<ControlPlaneNode> all)
     {
-        var pools = new SortedDictionary<string, NodePoolKubeletOverrides>(StringComparer.Ordinal);
+        var pools = new SortedDictionary<string, PoolKubelet>(StringComparer.Ordinal);
         foreach (var node in all.Where(node => node.Spec.Role == NodeRoles.ControlPlane))
         {
-            if (NodePoolKubeletOverrides.Read(node.Spec.PoolKubelet) is { } pool)
+            if (PoolKubelet.Read(node.Spec.PoolKubelet) is { } pool)
                 pools[node.Metadata.Name!] = pool;
         }
 

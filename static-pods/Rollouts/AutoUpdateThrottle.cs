@@ -23,8 +23,8 @@ public static class AutoUpdateThrottle
     public static RolloutStep? ForRollout(ControlPlane controlPlane, int done, DateTimeOffset now) =>
         UnderWay(controlPlane) is not { CompletedAt: null } target ? null
         : Pause(controlPlane.Spec, now) is { } pause
-            ? new RolloutStep.RevisionRolloutPaused($"{Waits(target, pause.Message)} ({Cancel})", IsByUpdate: true)
-        : target.Verified is not { } verified || done > verified ? new RolloutStep.RevisionRolloutWaiting(Verifies(target))
+            ? new RolloutStep.Paused($"{Waits(target, pause.Message)} ({Cancel})", IsByUpdate: true)
+        : target.Verified is not { } verified || done > verified ? new RolloutStep.Wait(Verifies(target))
         : null;
 
     /// <returns>Why no further kubelet may change, as a clause; null when one may.</returns>
@@ -66,9 +66,9 @@ public static class AutoUpdateThrottle
         spec.Updates is not { } updates ? null
         : updates.Hold ? Held
         : updates.Windows.Count == 0 ? null
-        : !MaintenanceWindowEvaluator.AreValid(spec) ? OutsideWindow("spec.updates is invalid")
-        : MaintenanceWindowEvaluator.OpenUntil(updates.Windows, now) is not null ? null
-        : OutsideWindow(MaintenanceWindowEvaluator.Next(updates.Windows, now));
+        : !UpdateWindows.AreValid(spec) ? OutsideWindow("spec.updates is invalid")
+        : UpdateWindows.OpenUntil(updates.Windows, now) is not null ? null
+        : OutsideWindow(UpdateWindows.Next(updates.Windows, now));
 
     private static UpdateBlocker OutsideWindow(string message) => new() { Reason = ConditionReasons.OutsideWindow, Message = message };
 

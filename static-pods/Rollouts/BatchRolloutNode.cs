@@ -52,8 +52,8 @@ public abstract record BatchRolloutStep(string Reason)
     public sealed record RolloutComplete() : BatchRolloutStep("every node has the settings");
 
     /// <summary>Assign the settings to these nodes.</summary>
-    public sealed record AssignSettingsToNodes(IReadOnlyList<string> Nodes)
-        : BatchRolloutStep($"{NameListFormatter.Of(Nodes)} {(Nodes.Count == 1 ? "changes" : "change")} to the new settings");
+    public sealed record Assign(IReadOnlyList<string> Nodes)
+        : BatchRolloutStep($"{NameList.Of(Nodes)} {(Nodes.Count == 1 ? "changes" : "change")} to the new settings");
 
     /// <summary>The rollout waits, and assigns the settings to no further node yet.</summary>
     public sealed record RolloutWaiting(string Reason) : BatchRolloutStep(Reason);

@@ -19,7 +19,7 @@ public static class BatchRolloutPlanner
 
     /// <param name="wanted">Id of the settings; null for none.</param>
     /// <param name="maxUnavailable">How many nodes may be unavailable at once.</param>
-    /// <param name="hold">The step to return while the rollout is held (<see cref="BatchRolloutPauseRule"/>); null if it is not.</param>
+    /// <param name="hold">The step to return while the rollout is held (<see cref="BatchRolloutHold"/>); null if it is not.</param>
     /// <param name="members">Every node that the change is for.</param>
     public static BatchRolloutStep Next(string? wanted, int maxUnavailable, BatchRolloutStep? hold, IReadOnlyList<BatchRolloutNode> members)
     {
@@ -75,9 +75,9 @@ public static class BatchRolloutPlanner
     private static bool AwaitsFirstSettings(BatchRolloutNode node) =>
         node is { IsNew: true, Given: null or AssignedMachineConfig.NoneId, Answers: true, IsOccupied: false, IsSkipped: false };
 
-    private static BatchRolloutStep.AssignSettingsToNodes Give(IEnumerable<BatchRolloutNode> nodes) =>
+    private static BatchRolloutStep.Assign Give(IEnumerable<BatchRolloutNode> nodes) =>
         new([.. nodes.Select(node => node.Name).Order(StringComparer.Ordinal)]);
 
     private static string Names(IEnumerable<BatchRolloutNode> nodes) =>
-        NameListFormatter.Of(nodes.Select(node => node.Name).Order(StringComparer.Ordinal));
+        NameList.Of(nodes.Select(node => node.Name).Order(StringComparer.Ordinal));
 }

@@ -48,7 +48,7 @@ internal static class NodeDisruptionPlanner
         };
         return new(pruned, step, approved, Withdrawn(state));
 
-        bool CanWait(RolloutNodeState node) => CanCarryOut(node) || gate.Record.Holder is not null;
+        bool CanWait(RolloutNode node) => CanCarryOut(node) || gate.Record.Holder is not null;
     }
 
     /// <summary>
@@ -62,10 +62,10 @@ internal static class NodeDisruptionPlanner
     /// Whether the node can carry out its pending restart, reboot or machine configuration now. While the node is applying a revision, only
     /// a reboot can proceed.
     /// </summary>
-    private static bool CanCarryOut(RolloutNodeState node) => !node.IsBusy || node.Request!.Operation == DisruptionKinds.Reboot;
+    private static bool CanCarryOut(RolloutNode node) => !node.IsBusy || node.Request!.Operation == DisruptionKinds.Reboot;
 
     /// <summary>The disruptive operations, such as a reboot, that the node's agent was told to do and has not finished.</summary>
-    private static IEnumerable<DisruptionRequest> UnderWay(RolloutNodeState node)
+    private static IEnumerable<DisruptionRequest> UnderWay(RolloutNode node)
     {
         if (node is { RequestIsAllowed: true, Request: { } request })
             yield return request;
@@ -78,7 +78,7 @@ internal static class NodeDisruptionPlanner
     /// Whether the node's agent can't continue an approved operation, for example because it is unreachable. Whether the node counts as
     /// down then depends on its etcd member's health.
     /// </summary>
-    private static bool IsStalled(RolloutNodeState node, DisruptionRequest claim) =>
+    private static bool IsStalled(RolloutNode node, DisruptionRequest claim) =>
         !node.Reachable
         || (node.IsHeldUp && claim.Operation != DisruptionKinds.Reboot)
         || (!node.IsObserved && claim.Operation is DisruptionKinds.Rollout or DisruptionKinds.Restart);
@@ -86,11 +86,11 @@ internal static class NodeDisruptionPlanner
     /// <summary>
     /// Whether the node is online but unhealthy, and a revision that may repair it is waiting for its turn to disrupt a node.
     /// </summary>
-    private static bool AwaitsCorrection(RolloutNodeState node, DisruptionGateState record) =>
+    private static bool AwaitsCorrection(RolloutNode node, DisruptionGateState record) =>
         node is { IsObserved: true, IsShuttingDown: false, Ready: false }
         && record.Waiting.Any(ticket => ticket.Claim.Operation == DisruptionKinds.Rollout && ticket.Claim.Node == node.Name);
 
-    private static bool IsFinished(RolloutNodeState node, DisruptionRequest claim) =>
+    private static bool IsFinished(RolloutNode node, DisruptionRequest claim) =>
         claim.Operation == DisruptionKinds.Rollout
             ? long.TryParse(claim.Id, CultureInfo.InvariantCulture, out var revision) && node.Target >= revision
             : node.Finished.Contains((claim.Operation, claim.Id));
@@ -133,7 +133,7 @@ internal static class NodeDisruptionPlanner
             .FirstOrDefault(claim => !gate.Record.IsOverdue(claim) && !DisruptionGate.MustYield(gate, claim));
         return gate.Record.Holder is null && work is not null ? DisruptionGate.Granted(gate, work) : gate.Record;
 
-        static bool IsGoingOn(RolloutNodeState node, DisruptionRequest claim) =>
+        static bool IsGoingOn(RolloutNode node, DisruptionRequest claim) =>
             !IsStalled(node, claim) && (claim.Operation == DisruptionKinds.Rollout ? node.IsBusy : CanCarryOut(node));
     }
 

@@ -39,7 +39,7 @@ internal static class RevisionCanaryFactory
         bool IsEverywhere(long revision) =>
             staying.Exists(node => !node.IsNew) && staying.TrueForAll(node => node.IsNew || node.LastGood >= revision);
 
-        BatchRolloutNode Member(RolloutNodeState node)
+        BatchRolloutNode Member(RolloutNode node)
         {
             var given = node.Target == latest || stored.Exists(canary => canary.Node == node.Name && !canary.HasLeft) ? id : null;
             var failure = node.Failed == node.Target ? node.FailureReason ?? "no reason was given" : null;
@@ -51,7 +51,7 @@ internal static class RevisionCanaryFactory
     /// Whether two revisions differ only in rotated keys, or in the kubelet files of added or removed nodes. Such a revision results from a
     /// key rotation or from replacing a pool's node, so it still contains any change that failed in the earlier revision.
     /// </summary>
-    private static bool IsSameChange(Revision before, Revision after, IEnumerable<RolloutNodeState> staying)
+    private static bool IsSameChange(Revision before, Revision after, IEnumerable<RolloutNode> staying)
     {
         var shared = FilesOf(before, node: "");
         return shared.SequenceEqual(FilesOf(after, node: ""))
@@ -62,5 +62,5 @@ internal static class RevisionCanaryFactory
     }
 
     private static List<RevisionFile> FilesOf(Revision revision, string node) =>
-        [.. RevisionKeyFingerprints.Without(NodeKubeletFiles.Of(revision.Content.Files, node))];
+        [.. RevisionKeys.Without(NodeKubeletFiles.Of(revision.Content.Files, node))];
 }

@@ -38,7 +38,7 @@ public sealed partial class RolloutController : ControlPlaneControllerBase
     private readonly IKubernetesClient _client;
     private readonly Informer<ControlPlaneNode> _nodes;
     private readonly RevisionStore _revisions;
-    private readonly DisruptionGateClient _gate;
+    private readonly GateClient _gate;
     private readonly RolloutDecisionStore _progress;
 
     public RolloutController(
@@ -54,7 +54,7 @@ public sealed partial class RolloutController : ControlPlaneControllerBase
         _client = client;
         _nodes = caches.Nodes;
         _revisions = caches.Revisions;
-        _gate = new DisruptionGateClient(gate, time);
+        _gate = new GateClient(gate, time);
         _progress = progress;
         Follow(caches.ControlPlanes);
         Follow(caches.Nodes, change => change.Object.Spec.Role != NodeRoles.Worker);
@@ -116,7 +116,7 @@ public sealed partial class RolloutController : ControlPlaneControllerBase
         var problem = usesGate ? await _gate.WriteAsync(reading, gate, turn.Record, cancellationToken) : null;
         var step =
             turn.Step is RolloutStep.SetNodeTargetRevision { Claim: { } claim } && (!usesGate || problem is not null)
-                ? new RolloutStep.RevisionRolloutWaiting($"{claim.Node} waits for {claim.Reason}: {problem ?? "it is next"}")
+                ? new RolloutStep.Wait($"{claim.Node} waits for {claim.Reason}: {problem ?? "it is next"}")
                 : turn.Step;
         var canaries = state.Trial!.Next(step is RolloutStep.SetNodeTargetRevision { Claim: not null } next ? [next.Node] : []);
         await CanaryTracker.StoreAsync(_client, "revisionCanaries", controlPlane.Status?.RevisionCanaries, canaries, cancellationToken);
@@ -136,7 +136,7 @@ public sealed partial class RolloutController : ControlPlaneControllerBase
         }
 
         await PublishAsync(controlPlane, turn.Record.ToStatus(), cancellationToken);
-        return turn is { Step: RolloutStep.RevisionRolloutComplete or RolloutStep.RevisionRolloutPaused, Record.IsEmpty: true }
+        return turn is { Step: RolloutStep.Settled or RolloutStep.Paused, Record.IsEmpty: true }
             ? ReconcileResult.Done
             : ReconcileResult.After(PollInterval);
 
@@ -165,9 +165,9 @@ public sealed partial class RolloutController : ControlPlaneControllerBase
         var verifyTimeout = GoDuration.TryParse(controlPlane.Spec.Rollout.VerifyTimeout, out var given) ? given : HoldMargin;
         var state = new RolloutPlannerInputs
         {
-            Nodes = RolloutNodeStateBuilder.Read(current, controlPlane, Time.GetUtcNow()),
+            Nodes = RolloutNodeList.Read(current, controlPlane, Time.GetUtcNow()),
             Latest = latest,
-            HighestReferenced = UsedRevisionNumbers.HighestReferenced(controlPlane, current),
+            HighestReferenced = RevisionNumbers.HighestReferenced(controlPlane, current),
             EtcdHashes = EtcdHashes(),
             KubeletMinor = (number, node) =>
                 KubeletBinary.In(NodeKubeletFiles.Of(_revisions.Find(number)?.Content.Files ?? [], node))?.Version.Minor,
@@ -178,22 +178,17 @@ public sealed partial class RolloutController : ControlPlaneControllerBase
         {
             Trial = RevisionCanaryFactory.Of(state, controlPlane, current, _revisions.Find, Time.GetUtcNow()),
             UpdateDelay = AutoUpdateThrottle.ForRollout(controlPlane, state.Done, Time.GetUtcNow())
-                ?? UpgradeRehearsalGate.ForRollout(controlPlane, state, VersionOf, current, Time.GetUtcNow())
+                ?? RehearsalHold.ForRollout(controlPlane, state, VersionOf, current, Time.GetUtcNow())
                 ?? BackupDelay?.Invoke(controlPlane),
             LatestEtcd = state.Outdated.Any(state.RestartsEtcd) ? _revisions.EtcdOf(latest) : null,
         };
 
-        string? VersionOf(long number) => _revisions.Find(number) is { } revision ? AgentAppliedSettings.Of(revision).BinaryVersion : null;
+        string? VersionOf(long number) => _revisions.Find(number) is { } revision ? NodeSettings.Of(revision).BinaryVersion : null;
     }
 
     /// <summary>Sets spec.allowedRestart, without which no agent carries out a restart, a reboot or a machine configuration.</summary>
     private Task<ControlPlaneNode> AllowAsync(ControlPlaneNode node, string? id, CancellationToken cancellationToken) =>
-        ControlPlaneNodeSpecPatch.SendAsync(
-            _client,
-            node,
-            ControlPlaneNodeSpecPatch.Of("allowedRestart", id, ApiJson.Default.String),
-            cancellationToken
-        );
+        NodePatch.SendAsync(_client, node, NodePatch.Of("allowedRestart", id, ApiJson.Default.String), cancellationToken);
 
     private async Task PublishAsync(ControlPlane controlPlane, DisruptionGateStatus? gate, CancellationToken cancellationToken)
     {
@@ -239,7 +234,7 @@ public sealed partial class RolloutController : ControlPlaneControllerBase
             {
                 // The patch fails if the object has changed since it was read.
                 ["resourceVersion"] = node.Metadata.ResourceVersion,
-                ["annotations"] = new JsonObject { [RolloutNodeStateBuilder.TargetSetAt] = Rfc3339.Seconds(Time.GetUtcNow()) },
+                ["annotations"] = new JsonObject { [RolloutNodeList.TargetSetAt] = Rfc3339.Seconds(Time.GetUtcNow()) },
             },
             ["spec"] = new JsonObject { ["targetRevision"] = target.Revision },
         };
@@ -265,8 +260,8 @@ public sealed partial class RolloutController : ControlPlaneControllerBase
     private static partial void LogStep(ILogger logger, string reason);
 }
 
-/// <summary>Queries the etcd members directly, as <see cref="EtcdClusterObserver.ObserveAsync"/> does.</summary>
-public delegate Task<EtcdClusterView> ObserveEtcd(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken);
+/// <summary>Queries the etcd members directly, as <see cref="ClusterObserver.ObserveAsync"/> does.</summary>
+public delegate Task<ClusterView> ObserveEtcd(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken);
 
 public sealed record RolloutCaches(
     Informer<ControlPlane> ControlPlanes,

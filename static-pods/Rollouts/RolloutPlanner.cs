@@ -15,10 +15,10 @@ internal static class RolloutPlanner
     {
         var told = state.Nodes.Select(node => node.Target).Append(state.HighestReferenced).Max();
         if (state.Latest < told)
-            return new RolloutStep.RevisionRolloutWaiting($"revision {told} was deleted and has not been recreated yet");
+            return new RolloutStep.Wait($"revision {told} was deleted and has not been recreated yet");
 
         if (state.Latest == 0)
-            return new RolloutStep.RevisionRolloutWaiting("there is no revision yet");
+            return new RolloutStep.Wait("there is no revision yet");
 
         if (Joining(state) is { } joining)
             return joining;
@@ -68,36 +68,31 @@ internal static class RolloutPlanner
 
     private static RolloutStep Wave(RolloutPlannerInputs state)
     {
-        var (latest, hold) = (state.Latest, state.Paused ? BatchRolloutPauseRule.Pause : null);
+        var (latest, hold) = (state.Latest, state.Paused ? BatchRolloutHold.Pause : null);
         if (state.Trial?.Failed is { } left && state.Outdated.Any())
-            return new RolloutStep.RevisionRolloutFailed(left.Node, latest, $"revision {latest} {CanaryTracker.Describe(left)}");
+            return new RolloutStep.Stopped(left.Node, latest, $"revision {latest} {CanaryTracker.Describe(left)}");
 
         var step = BatchRolloutPlanner.Next(Id(latest), 1, hold, [.. state.Nodes.Select(node => Member(node, state))]);
-        RolloutNodeState[] nodes = [.. step.Subjects.Select(member => state.Nodes.First(node => node.Name == member.Name))];
+        RolloutNode[] nodes = [.. step.Subjects.Select(member => state.Nodes.First(node => node.Name == member.Name))];
         return step switch
         {
-            BatchRolloutStep.RolloutComplete => new RolloutStep.RevisionRolloutComplete(),
-            BatchRolloutStep.RolloutFailed { Subjects: [var failed] } => new RolloutStep.RevisionRolloutFailed(
+            BatchRolloutStep.RolloutComplete => new RolloutStep.Settled(),
+            BatchRolloutStep.RolloutFailed { Subjects: [var failed] } => new RolloutStep.Stopped(
                 failed.Name,
                 latest,
                 $"revision {latest} failed on {failed.Name}: {failed.Failure}",
                 nodes[0].MissingImage
             ),
-            BatchRolloutStep.RolloutPaused => new RolloutStep.RevisionRolloutPaused(
-                $"{BatchRolloutPauseRule.Pause.Reason}; {Names(state.Outdated)} would get revision {latest} next"
+            BatchRolloutStep.RolloutPaused => new RolloutStep.Paused(
+                $"{BatchRolloutHold.Pause.Reason}; {Names(state.Outdated)} would get revision {latest} next"
             ),
-            BatchRolloutStep.AssignSettingsToNodes when FailedCanary(state) is { } canary && !Array.Exists(nodes, node => node.IsBusy) =>
-                canary.CanBegin
-                    ? state.UpdateDelay ?? Advance(state, [canary])
-                    : new RolloutStep.RevisionRolloutWaiting(Unable([canary], latest)),
-            BatchRolloutStep.AssignSettingsToNodes => state.UpdateDelay ?? Advance(state, nodes),
-            _ when !state.Outdated.Any() => new RolloutStep.RevisionRolloutWaiting(
-                Finishing([.. state.Nodes.Where(node => node.IsBusy)], latest)
-            ),
-            _ when nodes.MaxBy(node => (node.IsBusy, node.Reachable)) is { } awaited => new RolloutStep.RevisionRolloutWaiting(
-                Awaiting(awaited)
-            ),
-            _ => state.UpdateDelay ?? new RolloutStep.RevisionRolloutWaiting(Unable(state.Outdated, latest)),
+            BatchRolloutStep.Assign when FailedCanary(state) is { } canary && !Array.Exists(nodes, node => node.IsBusy) => canary.CanBegin
+                ? state.UpdateDelay ?? Advance(state, [canary])
+                : new RolloutStep.Wait(Unable([canary], latest)),
+            BatchRolloutStep.Assign => state.UpdateDelay ?? Advance(state, nodes),
+            _ when !state.Outdated.Any() => new RolloutStep.Wait(Finishing([.. state.Nodes.Where(node => node.IsBusy)], latest)),
+            _ when nodes.MaxBy(node => (node.IsBusy, node.Reachable)) is { } awaited => new RolloutStep.Wait(Awaiting(awaited)),
+            _ => state.UpdateDelay ?? new RolloutStep.Wait(Unable(state.Outdated, latest)),
         };
     }
 
@@ -105,13 +100,13 @@ internal static class RolloutPlanner
     /// The canary node that failed or stopped answering with an earlier revision of the same change. The latest revision differs only in
     /// details such as rotated keys, so it would probably fail too, and only this node may try it.
     /// </summary>
-    private static RolloutNodeState? FailedCanary(RolloutPlannerInputs state) =>
+    private static RolloutNode? FailedCanary(RolloutPlannerInputs state) =>
         state.Outdated.FirstOrDefault(node =>
             state.Trial?.IsCanary(node.Name) == true
             && (node.Failed == node.Target || node is { IsBusy: true, IsHeldUp: false, Reachable: false, SawTarget: true })
         );
 
-    private static BatchRolloutNode Member(RolloutNodeState node, RolloutPlannerInputs state)
+    private static BatchRolloutNode Member(RolloutNode node, RolloutPlannerInputs state)
     {
         // If a revision works on other nodes, its failure on a joining node is that node's fault and does not stop the rollout.
         var isProved = state.Nodes.Any(other => other.LastGood == state.Latest);
@@ -130,26 +125,22 @@ internal static class RolloutPlanner
     }
 
     /// <summary>Assigns the latest revision to the first of these nodes that may be disrupted now; returns a wait if none may.</summary>
-    private static RolloutStep Advance(RolloutPlannerInputs state, RolloutNodeState[] able)
+    private static RolloutStep Advance(RolloutPlannerInputs state, RolloutNode[] able)
     {
         // A node that is applying an older revision is redirected to the latest one; no other node may start meanwhile.
         var underWay = able.Where(node => node.IsBusy).ToArray();
         if (underWay.Length > 1)
-        {
-            return new RolloutStep.RevisionRolloutWaiting(
-                $"{Names(underWay)} are applying older revisions; one of them was unreachable before"
-            );
-        }
+            return new RolloutStep.Wait($"{Names(underWay)} are applying older revisions; one of them was unreachable before");
 
-        RolloutStep.RevisionRolloutWaiting? refusal = null;
+        RolloutStep.Wait? refusal = null;
         foreach (var node in underWay.Length > 0 ? underWay : able)
         {
             var claim = node.RolloutTo(state.Latest, state.RestartsEtcd(node));
             if (claim.StopsEtcd && state.LatestEtcd is { } release && !state.Gate.View.IsReadableBy(release))
             {
-                return new RolloutStep.RevisionRolloutWaiting(
+                return new RolloutStep.Wait(
                     $"{node.Name} waits for revision {state.Latest}: the members have not prepared their data for etcd {release} yet",
-                    DisruptionDenialReason.DowngradePending
+                    DisruptionBlocker.DowngradePending
                 );
             }
 
@@ -166,17 +157,17 @@ internal static class RolloutPlanner
 
     private static string Id(long revision) => revision.ToString(CultureInfo.InvariantCulture);
 
-    private static string Finishing(RolloutNodeState[] busy, long revision) =>
+    private static string Finishing(RolloutNode[] busy, long revision) =>
         busy.Where(node => !node.IsHeldUp).ToArray() is { Length: > 0 } working
             ? $"{Names(working)} applies revision {revision}"
             : Unable(busy, revision);
 
-    private static string Awaiting(RolloutNodeState node) =>
+    private static string Awaiting(RolloutNode node) =>
         !node.IsBusy ? $"{node.Name} runs revision {node.Target} but is not ready"
         : node.Reachable ? $"{node.Name} applies revision {node.Target}"
         : $"{node.Name} has not reported since it started to apply revision {node.Target}";
 
-    private static string Unable(IEnumerable<RolloutNodeState> nodes, long revision) =>
+    private static string Unable(IEnumerable<RolloutNode> nodes, long revision) =>
         string.Join(
             "; ",
             nodes
@@ -186,7 +177,7 @@ internal static class RolloutPlanner
                 .Append($"revision {revision} waits there")
         );
 
-    private static string Names(IEnumerable<RolloutNodeState> nodes) =>
+    private static string Names(IEnumerable<RolloutNode> nodes) =>
         string.Join(", ", nodes.Select(node => node.Name).Order(StringComparer.Ordinal));
 }
 
@@ -197,19 +188,18 @@ public abstract record RolloutStep(string Reason)
     public DisruptionRequest? Claim { get; init; }
 
     /// <summary>
-    /// The Progressing condition's reason while the upgrade waits for its rehearsal (<see cref="UpgradeRehearsalGate"/>); else null.
+    /// The Progressing condition's reason while the upgrade waits for its rehearsal (<see cref="RehearsalHold"/>); else null.
     /// </summary>
     public string? RehearsalReason { get; init; }
 
-    public sealed record RevisionRolloutComplete() : RolloutStep("every node runs the latest revision");
+    public sealed record Settled() : RolloutStep("every node runs the latest revision");
 
     public sealed record SetNodeTargetRevision(string Node, long Revision, string Reason) : RolloutStep(Reason);
 
     /// <summary>The rollout waits, and updates no further node for now.</summary>
     /// <param name="Reason">Why the rollout waits, as shown to users.</param>
     /// <param name="Refusal">The safety rule that forbids disrupting the next node, if that is the cause.</param>
-    public sealed record RevisionRolloutWaiting(string Reason, DisruptionDenialReason Refusal = DisruptionDenialReason.None)
-        : RolloutStep(Reason)
+    public sealed record Wait(string Reason, DisruptionBlocker Refusal = DisruptionBlocker.None) : RolloutStep(Reason)
     {
         /// <summary>The backup that an upgrade waits for; null for any other wait.</summary>
         public string? Backup { get; init; }
@@ -218,9 +208,8 @@ public abstract record RolloutStep(string Reason)
     /// <summary>Do nothing until the user resumes the rollout, or until an automatic update may continue.</summary>
     /// <param name="Reason">Why the rollout is paused, as shown to users.</param>
     /// <param name="IsByUpdate">Whether the cause is an automatic update that is on hold or outside its maintenance window.</param>
-    public sealed record RevisionRolloutPaused(string Reason, bool IsByUpdate = false) : RolloutStep(Reason);
+    public sealed record Paused(string Reason, bool IsByUpdate = false) : RolloutStep(Reason);
 
     /// <summary>The latest revision failed; do nothing until the user acts.</summary>
-    public sealed record RevisionRolloutFailed(string Node, long Revision, string Reason, string? MissingImage = null)
-        : RolloutStep(Reason);
+    public sealed record Stopped(string Node, long Revision, string Reason, string? MissingImage = null) : RolloutStep(Reason);
 }

@@ -9,7 +9,7 @@ namespace Cpctl.StaticPods.Rollouts;
 internal sealed record RolloutPlannerInputs
 {
     /// <summary>The control-plane nodes.</summary>
-    public required IReadOnlyList<RolloutNodeState> Nodes { get; init; }
+    public required IReadOnlyList<RolloutNode> Nodes { get; init; }
 
     /// <summary>The newest revision; 0 while there is none.</summary>
     public required long Latest { get; init; }
@@ -52,13 +52,13 @@ internal sealed record RolloutPlannerInputs
     /// operations are read.
     /// </summary>
     public DisruptionInputs Gate { get; init; } =
-        new(new DisruptionGateState(), EtcdClusterView.Unknown("etcd has not been checked yet"), default);
+        new(new DisruptionGateState(), ClusterView.Unknown("etcd has not been checked yet"), default);
 
     /// <summary>How long one node may keep the cluster's single permission to be disrupted while other work waits for it.</summary>
     public TimeSpan LongestHold { get; init; } = TimeSpan.MaxValue;
 
     /// <summary>Whether the latest revision restarts the node's etcd. Also true if the latest or the node's revision is unknown.</summary>
-    public bool RestartsEtcd(RolloutNodeState node) =>
+    public bool RestartsEtcd(RolloutNode node) =>
         !EtcdHashes.TryGetValue(Latest, out var after)
         || (node.Current ?? node.LastGood) is not { } running
         || !EtcdHashes.TryGetValue(running, out var before)
@@ -68,5 +68,5 @@ internal sealed record RolloutPlannerInputs
     /// <summary>
     /// Nodes that are to be moved to the latest revision. Joining nodes are excluded: they get the latest good one at once.
     /// </summary>
-    public IEnumerable<RolloutNodeState> Outdated => Nodes.Where(node => !node.IsNew && node.Target != Latest);
+    public IEnumerable<RolloutNode> Outdated => Nodes.Where(node => !node.IsNew && node.Target != Latest);
 }

@@ -33,13 +33,8 @@ public static class RolloutReportBuilder
 
         // Report an upgrade that needs approval as failed. Recheck, as the condition can be stale after an approval or a new rehearsal.
         var isRehearsed = phase == RolloutPhase.RollingOut && progressing?.Reason == ConditionReasons.ApprovalNeeded;
-        if (
-            isRehearsed
-            && UpgradeRehearsalGate.Of(controlPlane, controlPlane.Spec.BinaryVersion, nodes, "", now)?.Reason == progressing!.Reason
-        )
-        {
+        if (isRehearsed && RehearsalHold.Of(controlPlane, controlPlane.Spec.BinaryVersion, nodes, "", now)?.Reason == progressing!.Reason)
             phase = RolloutPhase.Failed;
-        }
 
         if (
             phase == RolloutPhase.Complete
@@ -103,8 +98,7 @@ public static class RolloutReportBuilder
         ).FirstOrDefault();
 
     private static bool IsHeld(ControlPlane controlPlane, DateTimeOffset now) =>
-        PauseAnnotation.IsRolloutPaused(controlPlane)
-        || AutoUpdateThrottle.ForRollout(controlPlane, done: 0, now) is RolloutStep.RevisionRolloutPaused;
+        PauseAnnotation.IsRolloutPaused(controlPlane) || AutoUpdateThrottle.ForRollout(controlPlane, done: 0, now) is RolloutStep.Paused;
 
     private static RolloutPhase PhaseOf(Condition? progressing) =>
         progressing switch
@@ -153,7 +147,7 @@ public static class RolloutReportBuilder
             return ("failed", status.FailureReason ?? "no reason was given");
 
         if (status.LastHeartbeat is { } heartbeat && AgentLiveness.IsSilent(node, now))
-            return ("silent", $"its agent has not reported since {ReadableTimeFormatter.Seconds(heartbeat)}");
+            return ("silent", $"its agent has not reported since {ReadableTime.Seconds(heartbeat)}");
 
         var failure = AgentLiveness.DiagnosticsOf(node)?.Failures is [{ IsNotice: false } oldest, ..]
             ? $"{oldest.Activity} fails: {oldest.Error}"

@@ -31,7 +31,7 @@ public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextW
     public static BatchRolloutNode SkipIfOff(BatchRolloutNode failed, ControlPlaneNode node, ControlPlane cluster) =>
         !failed.Answers
         && node.Status?.LastHeartbeat is { } heartbeat
-        && string.CompareOrdinal(LastOf(cluster), CompactTimeFormatter.Milliseconds(heartbeat)) > 0
+        && string.CompareOrdinal(LastOf(cluster), CompactTime.Milliseconds(heartbeat)) > 0
             ? failed with
             {
                 Failure = null,
@@ -39,7 +39,7 @@ public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextW
             }
             : failed;
 
-    /// <summary>The time of the last retry as a <see cref="CompactTimeFormatter"/>, by the user's clock; empty if there was none.</summary>
+    /// <summary>The time of the last retry as a <see cref="CompactTime"/>, by the user's clock; empty if there was none.</summary>
     public static string LastOf(ControlPlane cluster) =>
         cluster.Metadata.Annotations?.GetValueOrDefault(BatchRolloutSummary.RetryAnnotation) ?? "";
 
@@ -63,9 +63,9 @@ public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextW
                 ? node.Status!.FailedRevision
                 : await RetryPipeline.SpecChange.OnConflictAsync(token => RetryAsync(name, token), time, cancellationToken);
             await progress.WriteLineAsync(
-                revision is null ? EscapedTerminalLine.Of($"{name} no longer needs a retry")
-                : dryRun ? EscapedTerminalLine.Of($"would have {name} try revision {revision} once more")
-                : EscapedTerminalLine.Of($"{name} tries revision {revision} once more")
+                revision is null ? TerminalLine.Of($"{name} no longer needs a retry")
+                : dryRun ? TerminalLine.Of($"would have {name} try revision {revision} once more")
+                : TerminalLine.Of($"{name} tries revision {revision} once more")
             );
         }
 
@@ -112,10 +112,7 @@ public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextW
             .ToArray();
         if ((failed.Length > 0 || hasWorker) && !dryRun)
         {
-            var annotations = new JsonObject
-            {
-                [BatchRolloutSummary.RetryAnnotation] = CompactTimeFormatter.Milliseconds(time.GetUtcNow()),
-            };
+            var annotations = new JsonObject { [BatchRolloutSummary.RetryAnnotation] = CompactTime.Milliseconds(time.GetUtcNow()) };
             var patch = new JsonObject { ["metadata"] = new JsonObject { ["annotations"] = annotations } };
             await api.MergePatchAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, patch, cancellationToken);
         }
@@ -124,8 +121,8 @@ public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextW
         {
             await progress.WriteLineAsync(
                 dryRun
-                    ? EscapedTerminalLine.Of($"would have {name} try its change once more")
-                    : EscapedTerminalLine.Of($"{name} tries its change once more")
+                    ? TerminalLine.Of($"would have {name} try its change once more")
+                    : TerminalLine.Of($"{name} tries its change once more")
             );
         }
 
@@ -139,7 +136,7 @@ public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextW
             return null;
 
         var patch = new JsonObject { ["spec"] = new JsonObject { ["retry"] = (node.Spec.Retry ?? 0) + 1 } };
-        await ControlPlaneNodeSpecPatch.SendAsync(api, node, patch, cancellationToken);
+        await NodePatch.SendAsync(api, node, patch, cancellationToken);
         return node.Status!.FailedRevision;
     }
 

@@ -10,16 +10,16 @@ internal static class EtcdUpgradeFindings
 {
     private const int NeedsConsent = 2;
 
-    public static IEnumerable<CheckFinding> Of(UpgradePlanInputs facts, ControlPlaneSpec before)
+    public static IEnumerable<Finding> Of(UpgradePlanInputs facts, ControlPlaneSpec before)
     {
         var (from, to) = (ReleaseVersion.Parse(before.EtcdVersion), ReleaseVersion.Parse(facts.Wanted.EtcdVersion));
         foreach (var problem in EtcdVersionTable.KnownProblems(to))
-            yield return new(FindingSeverity.Warning, ComponentNames.Etcd, problem.Text, Remedy: "");
+            yield return new(Severity.Warning, ComponentNames.Etcd, problem.Text, Remedy: "");
 
         if (EtcdVersionTable.SecurityReleaseAfter(to) is { } safer)
         {
             yield return new(
-                FindingSeverity.Notice,
+                Severity.Notice,
                 ComponentNames.Etcd,
                 $"etcd {safer} has security fixes that {to} lacks",
                 $"Set spec.etcd.version to the tag of {safer} or a later {to.Major}.{to.Minor} release."
@@ -32,7 +32,7 @@ internal static class EtcdUpgradeFindings
         if (EtcdVersionTable.AdvisedBefore(from, to) is { } advised)
         {
             yield return new(
-                FindingSeverity.Warning,
+                Severity.Warning,
                 ComponentNames.Etcd,
                 $"etcd's upgrade guide asks for {advised} or later before {to.Major}.{to.Minor}; "
                     + $"{from} has the fixes that the upgrade needs, but not the newer checks for data of the v2 API",
@@ -43,7 +43,7 @@ internal static class EtcdUpgradeFindings
         if (facts.Wanted.Images.Etcd is { } image)
         {
             yield return new(
-                FindingSeverity.Warning,
+                Severity.Warning,
                 ComponentNames.Etcd,
                 $"spec.images.etcd sets {image}, which overrides spec.etcd.version",
                 "Change both, or remove spec.images.etcd."
@@ -53,7 +53,7 @@ internal static class EtcdUpgradeFindings
         if (from.IsNewerMinorThan(to))
         {
             yield return new(
-                FindingSeverity.Warning,
+                Severity.Warning,
                 ComponentNames.Etcd,
                 $"downgrade from {from} to {to}: "
                     + $"all members first prepare their data for {to.Major}.{to.Minor}, then they restart one by one",
@@ -63,7 +63,7 @@ internal static class EtcdUpgradeFindings
         else if (to < from)
         {
             yield return new(
-                FindingSeverity.Warning,
+                Severity.Warning,
                 ComponentNames.Etcd,
                 $"downgrade from {from} to {to}: within a minor version the data stays readable, but fixed defects return",
                 Remedy: ""
@@ -72,12 +72,12 @@ internal static class EtcdUpgradeFindings
 
         var members = facts.Nodes.Count(node => node.IsControlPlane);
         if (to.Minor > from.Minor)
-            yield return new(FindingSeverity.Notice, ComponentNames.Etcd, WayBack(from, to, members), Remedy: "");
+            yield return new(Severity.Notice, ComponentNames.Etcd, WayBack(from, to, members), Remedy: "");
 
         if (members == 1)
         {
             yield return new(
-                FindingSeverity.Warning,
+                Severity.Warning,
                 ComponentNames.Etcd,
                 "with one member, the API server can't serve while etcd restarts, for about a second",
                 Remedy: ""
@@ -86,7 +86,7 @@ internal static class EtcdUpgradeFindings
         else if (members == NeedsConsent && !facts.Wanted.Rollout.AllowOutage)
         {
             yield return new(
-                FindingSeverity.Warning,
+                Severity.Warning,
                 ComponentNames.Etcd,
                 "with two members, a restart of one stops writes, so the rollout waits",
                 "Join a third node, or set spec.rollout.allowOutage."

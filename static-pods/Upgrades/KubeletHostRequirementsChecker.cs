@@ -11,20 +11,20 @@ namespace Cpctl.StaticPods.Upgrades;
 /// </summary>
 internal static class KubeletHostRequirementsChecker
 {
-    public static IEnumerable<CheckFinding> Unmet(UpgradePlanInputs facts, ReleaseVersion server)
+    public static IEnumerable<Finding> Unmet(UpgradePlanInputs facts, ReleaseVersion server)
     {
         // Block an automatic update only if it is to a new minor version: patch releases keep the kubelet's host requirements.
         var isNextMinor = facts.Running.Any(running => server.IsNewerMinorThan(ReleaseVersion.Parse(running.Version)));
         return from node in facts.Nodes
             from unmet in Unmet(node, facts.Wanted, server.Minor)
             group node.Name by unmet into same
-            select new CheckFinding(FindingSeverity.Warning, string.Join(", ", same), same.Key.Text, same.Key.Remedy)
+            select new Finding(Severity.Warning, string.Join(", ", same), same.Key.Text, same.Key.Remedy)
             {
                 Check = isNextMinor ? UpgradeFindings.NextKubelet : "",
             };
     }
 
-    private static IEnumerable<(string Text, string Remedy)> Unmet(NodeStateBeforeUpgrade node, ControlPlaneSpec wanted, int minor)
+    private static IEnumerable<(string Text, string Remedy)> Unmet(UpgradeNode node, ControlPlaneSpec wanted, int minor)
     {
         if (
             minor >= SupportedReleases.NeedsContainerd2SinceKubernetesMinor
@@ -46,11 +46,8 @@ internal static class KubeletHostRequirementsChecker
         }
     }
 
-    private static bool AllowsCgroup1(NodeStateBeforeUpgrade node, ControlPlaneSpec wanted) =>
-        JsonNodeBuilder.Merge(
-            wanted.Kubelet?.Configuration ?? [],
-            NodePoolKubeletOverrides.Read(node.PoolSettings)?.Settings.Configuration
-        )["failCgroupV1"]
+    private static bool AllowsCgroup1(UpgradeNode node, ControlPlaneSpec wanted) =>
+        JsonTree.Merge(wanted.Kubelet?.Configuration ?? [], PoolKubelet.Read(node.PoolSettings)?.Settings.Configuration)["failCgroupV1"]
             is JsonValue value
         && value.TryGetValue<bool>(out var fails)
         && !fails;

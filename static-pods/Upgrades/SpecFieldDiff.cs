@@ -53,8 +53,8 @@ public static class SpecFieldDiff
             null => "none",
             JsonObject fields => fields.Count == 0 ? "{}" : "{…}",
             JsonArray items => items.Count == 0 ? "[]" : "[…]",
-            _ when Opaque.Any(part => path.Contains(part, StringComparison.Ordinal)) || SensitiveValueRedactor.Is(path, node.ToString()) =>
-                SensitiveValueRedactor.Hidden,
+            _ when Opaque.Any(part => path.Contains(part, StringComparison.Ordinal)) || SensitiveValues.Is(path, node.ToString()) =>
+                SensitiveValues.Hidden,
             _ when node.ToString() is var text && (text.Length > LongestValue || text.Contains('\n', StringComparison.Ordinal)) => "(text)",
             _ => node.ToString(),
         };

@@ -18,7 +18,7 @@ public sealed record SpecPreview(
     IReadOnlyList<string> Restarts,
     IReadOnlyList<string> Nodes,
     IReadOnlyList<string> Changes,
-    IReadOnlyList<CheckFinding> Findings,
+    IReadOnlyList<Finding> Findings,
     IReadOnlyList<FileDiff> Files
 )
 {

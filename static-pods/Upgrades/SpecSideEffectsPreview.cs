@@ -45,7 +45,7 @@ internal static class SpecSideEffectsPreview
             .GroupBy(node => node.PoolSettings, StringComparer.Ordinal)
             .SelectMany(nodes =>
             {
-                var pool = NodePoolKubeletOverrides.Read(nodes.Key);
+                var pool = PoolKubelet.Read(nodes.Key);
                 var before = Revision.After(null, RevisionRenderer.RenderWorker(present, cluster, pool));
                 return Revision
                     .After(before, RevisionRenderer.RenderWorker(facts.Wanted, cluster, pool))
@@ -54,7 +54,7 @@ internal static class SpecSideEffectsPreview
             })
             .GroupBy(restart => restart.Component, restart => restart.Name, StringComparer.Ordinal)
             .Select(restart => new PreviewedChange(
-                $"workers: {restart.Key} restarts on {NameListFormatter.Of(restart.Order(StringComparer.Ordinal))}"
+                $"workers: {restart.Key} restarts on {NameList.Of(restart.Order(StringComparer.Ordinal))}"
             ));
 
     private static IEnumerable<PreviewedChange> Registries(IReadOnlyList<RegistrySpec> present, IReadOnlyList<RegistrySpec> wanted) =>
@@ -87,7 +87,7 @@ internal static class SpecSideEffectsPreview
         if (wanted.Plaintext && !present.Plaintext)
             yield return new("backups: new ones are not encrypted");
         else if (present.Recipients.Except(wanted.Recipients, StringComparer.Ordinal).ToList() is [_, ..] gone)
-            yield return new($"backups: the keys of {NameListFormatter.Of(gone)} do not open new ones");
+            yield return new($"backups: the keys of {NameList.Of(gone)} do not open new ones");
         if (KeepsFewer(present.Retention, wanted.Retention))
             yield return PreviewedChange.Deletion("the backups that the new retention does not keep, after the next backup");
     }
@@ -125,10 +125,9 @@ internal static class SpecSideEffectsPreview
         wanted switch
         {
             null => "updates: the operator looks for no releases, and nodes run the versions of the spec",
-            { Hold: true } or { Automatic: AutomaticUpdateModes.None } => "updates: the operator reports releases and installs none",
-            _ =>
-                $"updates: the operator installs {(wanted.Automatic == AutomaticUpdateModes.Minor ? "patch and minor" : "patch")} releases "
-                    + $"of channel {wanted.Channel} {(wanted.Windows.Count == 0 ? "at any time" : "in the windows")}",
+            { Hold: true } or { Automatic: AutomaticUpdates.None } => "updates: the operator reports releases and installs none",
+            _ => $"updates: the operator installs {(wanted.Automatic == AutomaticUpdates.Minor ? "patch and minor" : "patch")} releases "
+                + $"of channel {wanted.Channel} {(wanted.Windows.Count == 0 ? "at any time" : "in the windows")}",
         };
 }
 

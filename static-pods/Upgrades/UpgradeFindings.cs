@@ -8,7 +8,7 @@ using Cpctl.StaticPods.Versions;
 namespace Cpctl.StaticPods.Upgrades;
 
 /// <summary>
-/// Collects the problems and warnings of an upgrade. It uses <see cref="ControlPlaneSpecValidator"/>, so it rejects the same versions as
+/// Collects the problems and warnings of an upgrade. It uses <see cref="SpecRules"/>, so it rejects the same versions as
 /// the operator.
 /// </summary>
 public static class UpgradeFindings
@@ -16,7 +16,7 @@ public static class UpgradeFindings
     /// <summary>Names the check that nodes can run the next minor version's kubelet. A failure blocks only automatic updates.</summary>
     public const string NextKubelet = "next-kubelet";
 
-    public static IEnumerable<CheckFinding> Of(UpgradePlanInputs facts, IReadOnlyList<ImagePresence> images)
+    public static IEnumerable<Finding> Of(UpgradePlanInputs facts, IReadOnlyList<ImagePresence> images)
     {
         NodeKubeletInfo[] kubelets =
         [
@@ -24,22 +24,18 @@ public static class UpgradeFindings
                 .Nodes.Where(node => node.Kubelet is not null)
                 .Select(node => new NodeKubeletInfo(node.Name, node.Kubelet!) { Pool = node.Pool, PoolSettings = node.PoolSettings }),
         ];
-        IReadOnlyList<ConfigProblem> problems =
+        IReadOnlyList<ConfigProblem> problems = [.. SpecRules.Check(facts.Wanted, facts.Running, kubelets), .. facts.WantedFiles.Problems];
+        List<Finding> findings =
         [
-            .. ControlPlaneSpecValidator.Check(facts.Wanted, facts.Running, kubelets),
-            .. facts.WantedFiles.Problems,
+            .. problems.Select(problem => About(problem, Severity.Error)),
+            .. ControlPlaneRules.Notes(facts.Wanted).Select(note => About(note, Severity.Warning)),
         ];
-        List<CheckFinding> findings =
-        [
-            .. problems.Select(problem => About(problem, FindingSeverity.Error)),
-            .. ControlPlaneRules.Notes(facts.Wanted).Select(note => About(note, FindingSeverity.Warning)),
-        ];
-        if (OldestRunningVersionFinder.Of(facts.Running, facts.Wanted) is { } before && problems.Count == 0)
+        if (UpgradeBaseline.Of(facts.Running, facts.Wanted) is { } before && problems.Count == 0)
         {
             findings.AddRange(EtcdUpgradeFindings.Of(facts, before));
             findings.AddRange(Kubernetes(facts, before));
-            if (UnknownKubernetesVersionWarnings.Of(facts.Wanted.Version) is { } unknown)
-                findings.Add(new(FindingSeverity.Warning, ComponentNames.ApiServer, unknown, UnknownKubernetesVersionWarnings.Remedy));
+            if (NewReleaseWarnings.Of(facts.Wanted.Version) is { } unknown)
+                findings.Add(new(Severity.Warning, ComponentNames.ApiServer, unknown, NewReleaseWarnings.Remedy));
         }
 
         // Skip the version-dependent checks if the version can't be parsed; spec validation has already reported that.
@@ -69,7 +65,7 @@ public static class UpgradeFindings
         {
             findings.Add(
                 new(
-                    FindingSeverity.Warning,
+                    Severity.Warning,
                     "cluster",
                     $"the cluster is not ready for an upgrade: {reason}",
                     "Wait until `cpctl status` shows Upgradeable as True."
@@ -80,26 +76,26 @@ public static class UpgradeFindings
         return findings;
     }
 
-    private static CheckFinding About(ConfigProblem problem, FindingSeverity severity) =>
+    private static Finding About(ConfigProblem problem, Severity severity) =>
         new(severity, problem.Path, $"{problem.What}; {problem.Why}", problem.Remedy);
 
-    private static IEnumerable<CheckFinding> Kubernetes(UpgradePlanInputs facts, ControlPlaneSpec before)
+    private static IEnumerable<Finding> Kubernetes(UpgradePlanInputs facts, ControlPlaneSpec before)
     {
         var (from, to) = (ReleaseVersion.Parse(before.Version), ReleaseVersion.Parse(facts.Wanted.Version));
         if (to > from && facts.Wanted.Upgrade is { Rehearse: true } && before.BinaryVersion != facts.Wanted.Version)
         {
             yield return new(
-                FindingSeverity.Notice,
+                Severity.Notice,
                 ComponentNames.ApiServer,
                 $"v{to} is rehearsed on a copy of the data first; if that finds harm, the upgrade waits for `cpctl upgrade approve`",
                 Remedy: ""
             );
         }
 
-        if (UpgradeTrialVersionRule.IsDue(facts.Wanted, before))
+        if (TrialRule.IsDue(facts.Wanted, before))
         {
             yield return new(
-                FindingSeverity.Notice,
+                Severity.Notice,
                 ComponentNames.ApiServer,
                 $"v{to} runs on trial and emulates v1.{from.Minor}; kubelets, kube-proxy and etcd's minor version follow after the commit",
                 $"End the trial with `cpctl upgrade commit`, or return to {before.Version} with `cpctl upgrade undo`."
@@ -108,7 +104,7 @@ public static class UpgradeFindings
         else if (to < from)
         {
             yield return new(
-                FindingSeverity.Warning,
+                Severity.Warning,
                 ComponentNames.ApiServer,
                 $"downgrade from v{from} to v{to}: within a minor version stored objects stay readable, but fixed defects return",
                 Remedy: ""
@@ -117,7 +113,7 @@ public static class UpgradeFindings
         else if (to.Minor > from.Minor)
         {
             yield return new(
-                FindingSeverity.Notice,
+                Severity.Notice,
                 ComponentNames.ApiServer,
                 $"once the last node runs v{to}, you can't return to v1.{from.Minor}; "
                     + $"until then, set spec.version to {before.Version} again to return",
@@ -126,12 +122,12 @@ public static class UpgradeFindings
         }
     }
 
-    private static IEnumerable<CheckFinding> Kubelets(string? version, bool follows, string nodes, ReleaseVersion server)
+    private static IEnumerable<Finding> Kubelets(string? version, bool follows, string nodes, ReleaseVersion server)
     {
         if (version is null)
         {
             yield return new(
-                FindingSeverity.Warning,
+                Severity.Warning,
                 nodes,
                 "the kubelet's version is not known",
                 "Check that the node is registered, or check its kubelet yourself."
@@ -142,7 +138,7 @@ public static class UpgradeFindings
         if (ReleaseVersion.TryParse(version) is not { } kubelet)
         {
             yield return new(
-                FindingSeverity.Warning,
+                Severity.Warning,
                 nodes,
                 $"the kubelet's version is \"{version}\", which is not a release",
                 "Check yourself that it is supported."
@@ -152,12 +148,12 @@ public static class UpgradeFindings
 
         if (KubeletSkew.TooNew(kubelet, server) is { } problem)
         {
-            yield return new(FindingSeverity.Error, nodes, problem, "Choose a version that is not older than the kubelets.");
+            yield return new(Severity.Error, nodes, problem, "Choose a version that is not older than the kubelets.");
         }
         else if (!follows && kubelet.Minor < server.Minor && KubeletSkew.TooOld(kubelet, server) is null)
         {
             yield return new(
-                FindingSeverity.Notice,
+                Severity.Notice,
                 nodes,
                 $"the kubelet stays at v{kubelet}: cpctl does not upgrade the kubelet package",
                 $"Upgrade it to v1.{server.Minor} after the control plane, or set spec.kubelet.source to have cpctl do it. "
@@ -166,9 +162,9 @@ public static class UpgradeFindings
         }
     }
 
-    public static CheckFinding Api(RemovedApiUsage use) =>
+    public static Finding Api(RemovedApiUsage use) =>
         new(
-            FindingSeverity.Warning,
+            Severity.Warning,
             $"{use.Api.ApiVersion} {use.Api.Resource}",
             $"v1.{use.Api.RemovedIn} no longer serves it; {use.How()}",
             use.Api.Instead is { } instead
@@ -176,15 +172,15 @@ public static class UpgradeFindings
                 : "There is no replacement: remove the objects and whatever creates them."
         );
 
-    private static CheckFinding Missing(IGrouping<string, ImagePresence> image, ControlPlaneSpec wanted) =>
+    private static Finding Missing(IGrouping<string, ImagePresence> image, ControlPlaneSpec wanted) =>
         new(
-            FindingSeverity.Notice,
+            Severity.Notice,
             image.Key,
             $"is not on {string.Join(", ", image.Select(presence => presence.Node))} yet: "
                 + (
-                    image.Key == ComponentImages.KubeProxy(wanted, wanted.Version)
+                    image.Key == Images.KubeProxy(wanted, wanted.Version)
                         ? "kubelets pull it after the upgrade of the API servers; until then, Services keep their last endpoints"
-                    : image.Key == ComponentImages.CoreDns(wanted, wanted.Version)
+                    : image.Key == Images.CoreDns(wanted, wanted.Version)
                         ? "kubelets pull it for new DNS pods; the old ones answer until these are ready"
                     : "each node pulls it before it stops anything, and stays unchanged if the pull fails"
                 ),

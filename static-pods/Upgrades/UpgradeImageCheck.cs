@@ -13,14 +13,12 @@ internal static class UpgradeImageCheck
     {
         string[] images =
         [
-            ComponentImages.Etcd(facts.Wanted),
-            ComponentImages.ApiServer(facts.Wanted),
-            ComponentImages.ControllerManager(facts.Wanted),
-            ComponentImages.Scheduler(facts.Wanted),
-            .. facts.Wanted.Kubelet?.Source is { IsImage: true } source
-                ? [ComponentImages.Kubelet(facts.Wanted, source)]
-                : Array.Empty<string>(),
-            .. ComponentImages.OfAddOns(facts.Wanted),
+            Images.Etcd(facts.Wanted),
+            Images.ApiServer(facts.Wanted),
+            Images.ControllerManager(facts.Wanted),
+            Images.Scheduler(facts.Wanted),
+            .. facts.Wanted.Kubelet?.Source is { IsImage: true } source ? [Images.Kubelet(facts.Wanted, source)] : Array.Empty<string>(),
+            .. Images.OfAddOns(facts.Wanted),
         ];
         return
         [
@@ -40,6 +38,6 @@ internal static class UpgradeImageCheck
     /// <summary>
     /// Whether a node has an image. The canonical name is compared too, because a kubelet reports NAME:TAG@DIGEST without the tag.
     /// </summary>
-    private static bool Has(NodeStateBeforeUpgrade node, string image) =>
-        node.Images.Contains(ImageNameNormalizer.Canonical(image)) || Implied.Any(prefix => node.Images.Contains(prefix + image));
+    private static bool Has(UpgradeNode node, string image) =>
+        node.Images.Contains(ImageName.Canonical(image)) || Implied.Any(prefix => node.Images.Contains(prefix + image));
 }

@@ -11,7 +11,7 @@ public sealed record UpgradePlan(
     IReadOnlyList<VersionChange> Components,
     IReadOnlyList<ImagePresence> Images,
     IReadOnlyList<RemovedApiUsage> Apis,
-    IReadOnlyList<CheckFinding> Findings
+    IReadOnlyList<Finding> Findings
 )
 {
     /// <summary>Whether the upgrade is allowed, which means that no finding is an error.</summary>

@@ -13,15 +13,15 @@ public sealed record UpgradePlanInputs
     public ControlPlaneSpec Present { get; init; } = new();
 
     /// <summary>The files from Secrets and ConfigMaps for the requested spec.</summary>
-    public SecretAndConfigMapFiles WantedFiles { get; init; } = SecretAndConfigMapFiles.None;
+    public SourcedFiles WantedFiles { get; init; } = SourcedFiles.None;
 
     /// <summary>The files from Secrets and ConfigMaps for the applied spec.</summary>
-    public SecretAndConfigMapFiles PresentFiles { get; init; } = SecretAndConfigMapFiles.None;
+    public SourcedFiles PresentFiles { get; init; } = SourcedFiles.None;
 
     /// <summary>The settings that control-plane nodes run, newest first.</summary>
     public required IReadOnlyList<ControlPlaneSpec> Running { get; init; }
 
-    public required IReadOnlyList<NodeStateBeforeUpgrade> Nodes { get; init; }
+    public required IReadOnlyList<UpgradeNode> Nodes { get; init; }
 
     /// <summary>The uses of APIs that the requested version no longer serves.</summary>
     public IReadOnlyList<RemovedApiUsage> ApiUses { get; init; } = [];
@@ -31,7 +31,7 @@ public sealed record UpgradePlanInputs
 }
 
 /// <summary>A node as it is before an upgrade.</summary>
-public sealed record NodeStateBeforeUpgrade
+public sealed record UpgradeNode
 {
     public required string Name { get; init; }
 

@@ -8,7 +8,7 @@ internal static class UpgradeVersionChanges
 {
     public static IReadOnlyList<VersionChange> Of(UpgradePlanInputs facts)
     {
-        NodeStateBeforeUpgrade[] servers = [.. facts.Nodes.Where(node => node.IsControlPlane)];
+        UpgradeNode[] servers = [.. facts.Nodes.Where(node => node.IsControlPlane)];
         string[] names = [.. servers.Select(node => node.Name)];
         var kubernetes = Distinct(servers.Select(node => node.Kubernetes), ReleaseVersion.TryParse);
         return

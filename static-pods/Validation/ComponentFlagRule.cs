@@ -29,7 +29,7 @@ internal static class ComponentFlagRule
         version is null
             ? []
             : from flag in extraArgs?.Keys ?? []
-            let name = FlagNameNormalizer.Normalised(flag)
+            let name = FlagName.Normalised(flag)
             let problem = Problem(program, name, version)
             where problem is not null
             select new ConfigProblem(

@@ -13,7 +13,7 @@ internal static class KubeletSkewRule
     /// <summary>Rejects an explicit kubelet image that has become too old for spec.version.</summary>
     public static IEnumerable<ConfigProblem> CheckSource(ControlPlaneSpec spec) =>
         spec.Kubelet?.Source?.Image is { } image
-        && ImageTagParser.Version(image) is { } kubelet
+        && ImageTag.Version(image) is { } kubelet
         && ReleaseVersion.TryParse(spec.Version) is { } server
         && KubeletSkew.TooOld(kubelet, server) is { } why
             ?
@@ -41,7 +41,7 @@ internal static class KubeletSkewRule
         {
             if (ReleaseVersion.TryParse(same.Key) is { } kubelet && KubeletSkew.TooOld(kubelet, server) is { } why)
             {
-                var nodes = NameListFormatter.Of(same.Select(node => node.Node).Order(StringComparer.Ordinal));
+                var nodes = NameList.Of(same.Select(node => node.Node).Order(StringComparer.Ordinal));
                 yield return new(
                     "spec.version",
                     $"the kubelet of {nodes} is too old for this version",

@@ -18,9 +18,9 @@ internal static class PoolKubeletCompatibilityRule
         before is null || before.Version == spec.Version
             ? []
             : from pool in kubelets.Select(kubelet => (kubelet.Pool, kubelet.PoolSettings)).Distinct()
-            let settings = NodePoolKubeletOverrides.Read(pool.PoolSettings)?.Settings
+            let settings = PoolKubelet.Read(pool.PoolSettings)?.Settings
             where settings is not null
-            from problem in NodePoolKubeletOverrides.Problems(settings, spec, Of).DistinctBy(problem => problem.Path)
+            from problem in PoolKubelet.Problems(settings, spec, Of).DistinctBy(problem => problem.Path)
             select problem with
             {
                 Path = $"NodePool {pool.Pool}: {problem.Path}",

@@ -12,7 +12,7 @@ namespace Cpctl.StaticPods.Versions;
 /// </summary>
 public static class KubernetesVersionTable
 {
-    private const string Containerd = "unix://" + ContainerRuntimeSocketPaths.Containerd;
+    private const string Containerd = "unix://" + RuntimeSockets.Containerd;
 
     private static readonly string Loopback = $"127.0.0.1:{ComponentPorts.SchedulerWithoutTls}";
 

@@ -26,7 +26,7 @@ public sealed class ActiveAgentTests : IDisposable
         "ApiEndpointMonitor",
         "MachineServiceCoordinator",
         "MachineServiceHealthMonitor",
-        "HostRepairServiceMonitor",
+        "HostRepairWatch",
         "PodNetworkController",
     ];
 
@@ -63,12 +63,12 @@ public sealed class ActiveAgentTests : IDisposable
         [
             .. OnEveryNode,
             "PeerApiServerMonitor",
-            "OperatorLivenessMonitor",
+            "OperatorWatch",
             "ArchivePruner",
             "VirtualIPController",
             "MetricsServer",
         ];
-        string[] watches = ["NodeAddressChangeMonitor", "OperatorLeaseWatchdog", "KubernetesServiceRouteUpdater", "NodeDemoter"];
+        string[] watches = ["AddressWatch", "OperatorLeaseWatchdog", "KubernetesServiceRouteUpdater", "NodeDemoter"];
         Assert.Equal(duties, agent.Duties.Select(duty => duty.GetType().Name));
         Assert.Equal(1, _dutiesAsked);
         Assert.Equal(watches, agent.Role.Watches.Select(watch => watch.Target!.GetType().Name));

@@ -47,7 +47,7 @@ public sealed class ReleasedNodeTests
         using var release = new ReleaseFixture(commit);
         var secrets = release.List(ResourceTypes.Secrets, RevisionSecret.Namespace).Where(secret => secret.Type == RevisionSecret.Type);
 
-        var revisions = secrets.Select(secret => RevisionSecret.ReadVerified(secret, ClusterKeySet.TryLoad(release.Paths))).ToList();
+        var revisions = secrets.Select(secret => RevisionSecret.ReadVerified(secret, SignerSet.TryLoad(release.Paths))).ToList();
 
         Assert.Equal([1, 2], revisions.Select(revision => revision.Number));
         Assert.All(revisions, revision =>
@@ -62,9 +62,9 @@ public sealed class ReleasedNodeTests
         using var release = new ReleaseFixture(commit);
         var sent = release.Recorded("agent-report.json");
 
-        var report = sent.Deserialize(NodeReportJson.Default.AgentNodeReport)!;
+        var report = sent.Deserialize(NodeReportJson.Default.NodeReport)!;
 
-        ReleaseFixture.AssertWhole(sent, JsonSerializer.SerializeToNode(report, NodeReportJson.Default.AgentNodeReport));
+        ReleaseFixture.AssertWhole(sent, JsonSerializer.SerializeToNode(report, NodeReportJson.Default.NodeReport));
         Assert.Equal(["the API server does not answer: refused"], StatusReportBuilder.OfNode(report, "refused").Problems);
     }
 }

@@ -36,7 +36,7 @@ public sealed partial class LoopTests
         "agent/Scraping/ConnectionLimiter.cs",
         "agent/Scraping/MetricsPortListener.cs",
         "cluster/Nodes/Requests/PostEvictionKeyRotationWatcher.cs",
-        "etcd-operator/Membership/DisruptionGateClient.cs",
+        "etcd-operator/Membership/GateClient.cs",
     ];
 
     /// <summary>Classes that a host runs but that reconcile nothing: caches, queues, servers and the leader election.</summary>

@@ -35,10 +35,7 @@ public sealed class ClusterChoiceTests : IDisposable
     {
         foreach (var source in sources.Split(' '))
             Provide(source, $"http://{source}.invalid:6443");
-        var cluster = new KubeconfigSelection(
-            sources.StartsWith("option", StringComparison.Ordinal) ? _node.Paths.At("option") : null,
-            context
-        );
+        var cluster = new ClusterTarget(sources.StartsWith("option", StringComparison.Ordinal) ? _node.Paths.At("option") : null, context);
 
         var access = ClusterConnection.AccessOf(Services, cluster);
 
@@ -52,12 +49,12 @@ public sealed class ClusterChoiceTests : IDisposable
         Provide("home", "http://home.invalid:6443");
         new NodeIdentity("w1", "10.0.0.5", NodeRole.Worker, Guid.Empty, "own.invalid:6443").Save(_node.Paths);
 
-        var refusal = Assert.Throws<CpctlException>(() => ClusterConnection.AccessOf(Services, new KubeconfigSelection()));
+        var refusal = Assert.Throws<CpctlException>(() => ClusterConnection.AccessOf(Services, new ClusterTarget()));
 
         Assert.Contains("--context usual", refusal.Remedy, StringComparison.Ordinal);
-        Assert.Equal("home.invalid", ClusterConnection.AccessOf(Services, new KubeconfigSelection(Context: "usual")).Endpoints[0].Host);
+        Assert.Equal("home.invalid", ClusterConnection.AccessOf(Services, new ClusterTarget(Context: "usual")).Endpoints[0].Host);
         Provide("home", "http://own.invalid:6443");
-        Assert.Equal("own.invalid", ClusterConnection.AccessOf(Services, new KubeconfigSelection()).Endpoints[0].Host);
+        Assert.Equal("own.invalid", ClusterConnection.AccessOf(Services, new ClusterTarget()).Endpoints[0].Host);
     }
 
     [Theory]

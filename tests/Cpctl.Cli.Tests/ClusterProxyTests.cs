@@ -53,7 +53,7 @@ public sealed class ClusterProxyTests : IDisposable
         var file = TemporaryNode.Write(isAdminConf ? _node.Paths.AdminKubeconfig : Path.Combine(_node.Paths.Root, "config"), Kubeconfig);
         var console = new CliConsole(TextReader.Null, TextWriter.Null, TextWriter.Null, false, false, false);
         var services = new CliServices(console, TimeProvider.System, _host, _node.Paths);
-        var cluster = new KubeconfigSelection(file);
+        var cluster = new ClusterTarget(file);
 
         var proxies = ClusterConnection.ProxiesFor(services, cluster, ClusterConnection.AccessOf(services, cluster));
 

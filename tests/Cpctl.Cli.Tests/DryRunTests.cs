@@ -63,7 +63,7 @@ public sealed class DryRunTests : IDisposable
         {
             requests.Enqueue(request);
             var answer = request.EndsWith("/cluster-info", StringComparison.Ordinal)
-                ? ClusterInfoConfigMap.Of("c", "api.invalid:6443", signer.AuthorityPem, Guid.Empty).ToJsonString()
+                ? ClusterInfo.Of("c", "api.invalid:6443", signer.AuthorityPem, Guid.Empty).ToJsonString()
                 : """{"metadata": {"name": "x"}, "spec": {"controlPlaneEndpoint": "api.invalid:6443"}}""";
             return (200, Encoding.UTF8.GetBytes(answer));
         });

@@ -171,7 +171,7 @@ public sealed class TimeoutTests : IDisposable
 
     private static async Task AskEtcdAsync(Uri url, CancellationToken cancellationToken)
     {
-        var authorities = ClusterKeySet.Create(new PkiSettings { Endpoint = url.Authority }, TimeProvider.System).Etcd;
+        var authorities = SignerSet.Create(new PkiSettings { Endpoint = url.Authority }, TimeProvider.System).Etcd;
         var (certificate, key) = ShortLivedClientCert.Sign(
             authorities.Active,
             CaKind.Etcd,

@@ -115,7 +115,7 @@ public sealed class EncryptionConfigurationTests
     }
 
     private static IEnumerable<string> Entries(string yaml) =>
-        YamlJsonConverter.Read(yaml)!["resources"]!
+        Yaml.Read(yaml)!["resources"]!
             .AsArray()
             .Select(entry =>
                 string.Join(' ', entry!["resources"]!.AsArray().Select(name => (string?)name))

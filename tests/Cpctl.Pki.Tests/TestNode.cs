@@ -11,7 +11,7 @@ internal sealed class TestNode : IDisposable
     internal TestNode(PkiSettings? settings = null)
     {
         Settings = settings ?? new PkiSettings { Endpoint = "lb.example:6443" };
-        Signers = ClusterKeySet.Create(Settings, Time);
+        Signers = SignerSet.Create(Settings, Time);
         Identity = new NodeIdentity("cp1", "10.0.0.11", NodeRole.ControlPlane, Signers.ClusterId, Settings.Endpoint);
     }
 
@@ -21,11 +21,11 @@ internal sealed class TestNode : IDisposable
 
     internal PkiSettings Settings { get; set; }
 
-    internal ClusterKeySet Signers { get; set; }
+    internal SignerSet Signers { get; set; }
 
     internal NodeIdentity Identity { get; set; }
 
     public void Dispose() => Directory.Delete(Paths.Root, recursive: true);
 
-    internal CredentialsUpdateResult Ensure() => NodeCredentialWriter.EnsureControlPlane(Signers, Settings, Identity, Paths, Time);
+    internal CredentialsUpdateResult Ensure() => NodeCredentials.EnsureControlPlane(Signers, Settings, Identity, Paths, Time);
 }

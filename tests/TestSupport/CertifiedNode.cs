@@ -14,11 +14,11 @@ internal sealed class CertifiedNode : IDisposable
     public CertifiedNode()
     {
         Paths = new NodePaths(_root);
-        Signers = ClusterKeySet.Create(_settings, TimeProvider.System);
+        Signers = SignerSet.Create(_settings, TimeProvider.System);
         Renew(null);
     }
 
-    public ClusterKeySet Signers { get; }
+    public SignerSet Signers { get; }
 
     public NodePaths Paths { get; }
 
@@ -33,7 +33,7 @@ internal sealed class CertifiedNode : IDisposable
 
     /// <param name="leaf">Which of its certificates is made anew although it is good; null for none.</param>
     public void Renew(string? leaf) =>
-        NodeCredentialWriter.EnsureControlPlane(Signers, _settings, TestSpecs.Node, Paths, TimeProvider.System, name => name == leaf);
+        NodeCredentials.EnsureControlPlane(Signers, _settings, TestSpecs.Node, Paths, TimeProvider.System, name => name == leaf);
 
     public void Dispose() => Directory.Delete(_root, recursive: true);
 

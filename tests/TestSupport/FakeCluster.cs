@@ -21,7 +21,7 @@ namespace Cpctl.TestSupport;
 /// <summary>A cluster of objects, and this feature's controllers, each run once over what the objects are at that moment.</summary>
 internal sealed class FakeCluster
 {
-    private NodeClockOffsetTracker? _clocks;
+    private NodeClocks? _clocks;
     private OperatorProblemTracker? _operatorState;
     private SpecRevisionComparison? _ofSpec;
 
@@ -40,13 +40,13 @@ internal sealed class FakeCluster
     public FakeTimeProvider Time { get; } = new(new DateTimeOffset(2026, 1, 1, 12, 0, 0, TimeSpan.Zero));
 
     /// <summary>The operator's record of the nodes' clocks, which outlives a single controller run.</summary>
-    public NodeClockOffsetTracker Clocks => _clocks ??= new NodeClockOffsetTracker(Time);
+    public NodeClocks Clocks => _clocks ??= new NodeClocks(Time);
 
     /// <summary>The disk of the node whose operator leads; empty by default.</summary>
     public NodePaths Disk { get; init; } = new("/nonexistent");
 
     /// <summary>The CA and signing keys on the leading operator's disk; none by default.</summary>
-    public ClusterKeySet? Signers { get; set; }
+    public SignerSet? Signers { get; set; }
 
     /// <summary>What the operator knows beside the spec.</summary>
     public ClusterRenderInputs Facts { get; init; } = TestSpecs.Facts;
@@ -64,7 +64,7 @@ internal sealed class FakeCluster
 
     public FakeGateStore Gate { get; } = new();
 
-    public EtcdClusterView Etcd
+    public ClusterView Etcd
     {
         get => Gate.View;
         set => Gate.View = value;

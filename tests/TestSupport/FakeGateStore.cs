@@ -13,7 +13,7 @@ internal sealed class FakeGateStore : IDisruptionGateStore
 
     public FakeTimeProvider Time { get; } = new();
 
-    public EtcdClusterView View { get; set; } = EtcdClusterView.Unknown("nobody answered");
+    public ClusterView View { get; set; } = ClusterView.Unknown("nobody answered");
 
     public bool RefusesWrites { get; set; }
 
@@ -33,11 +33,11 @@ internal sealed class FakeGateStore : IDisruptionGateStore
     }
 
     public void Grant(DisruptionRequest claim) =>
-        Record = new() { ClusterId = EtcdIdFormatter.ToText(View.ClusterId), Holder = DisruptionQueueEntry.Of(claim, default) };
+        Record = new() { ClusterId = MemberId.ToText(View.ClusterId), Holder = DisruptionQueueEntry.Of(claim, default) };
 
     public Task<EtcdKeyValue?> ReadAsync(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken) =>
         View.IsLinearizable
-            ? Task.FromResult(Bytes is null ? null : new EtcdKeyValue(EtcdDisruptionGateStore.Key, Bytes, 1, _revision, 1))
+            ? Task.FromResult(Bytes is null ? null : new EtcdKeyValue(EtcdGateStore.Key, Bytes, 1, _revision, 1))
             : throw new IOException("no quorum");
 
     public Task<bool> SwapAsync(byte[] record, long revision, CancellationToken cancellationToken)
@@ -51,7 +51,7 @@ internal sealed class FakeGateStore : IDisruptionGateStore
         return Task.FromResult(isCurrent);
     }
 
-    public Task<EtcdClusterView> ObserveAsync(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken)
+    public Task<ClusterView> ObserveAsync(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken)
     {
         var (view, after) = (View, AfterObservation);
         AfterObservation = null;

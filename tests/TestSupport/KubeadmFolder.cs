@@ -67,7 +67,7 @@ internal sealed class KubeadmFolder : IDisposable
         };
 
     public void WriteManifest(string component, params string[] flags) =>
-        TemporaryNode.Write(Paths.Manifest(component), YamlJsonConverter.Write(Pod(component, flags)));
+        TemporaryNode.Write(Paths.Manifest(component), Yaml.Write(Pod(component, flags)));
 
     public void WriteEncryption(string resources) =>
         WriteSecret($"{Pki}/encryption.yaml", $"kind: EncryptionConfiguration\nresources: {resources}\n");

@@ -22,12 +22,12 @@ internal static class MachineSpecs
 
     public static IReadOnlyDictionary<string, Secret> Secrets => new Dictionary<string, Secret> { ["shipper"] = Secret };
 
-    public static NodePoolSpec Pool(string yaml) => YamlJsonConverter.Read(yaml).Deserialize(ApiJson.Default.NodePoolSpec)!;
+    public static NodePoolSpec Pool(string yaml) => Yaml.Read(yaml).Deserialize(ApiJson.Default.NodePoolSpec)!;
 
     /// <param name="machine">NodePool.spec.machine.</param>
     public static MachineConfiguration ConfigurationOf(string machine, string? package = null)
     {
-        var spec = YamlJsonConverter.Read(machine).Deserialize(ApiJson.Default.MachineSpec)!;
+        var spec = Yaml.Read(machine).Deserialize(ApiJson.Default.MachineSpec)!;
         return MachineConfiguration.Of(new NodePoolSpec { Machine = spec }, package, []) with
         {
             Secrets = MachineSecretCache.Files(spec, Secrets),

@@ -9,7 +9,7 @@ namespace Cpctl.TestSupport;
 /// <summary>Builds rollout states for tests. Node cpN is etcd member N; revisions in the same hundred have the same etcd.</summary>
 internal static class Rollout
 {
-    public static RolloutNodeState Node(
+    public static RolloutNode Node(
         int number,
         long target,
         long? runs = null,
@@ -30,7 +30,7 @@ internal static class Rollout
             SawTarget = true,
         };
 
-    public static RolloutNodeState New(int number, long target, long? failed = null, bool reachable = true) =>
+    public static RolloutNode New(int number, long target, long? failed = null, bool reachable = true) =>
         new()
         {
             Name = $"cp{number}",
@@ -43,7 +43,7 @@ internal static class Rollout
         .Range(1, 999)
         .ToDictionary(number => (long)number, number => $"etcd-{number / 100}");
 
-    public static RolloutPlannerInputs State(long latest, params RolloutNodeState[] nodes) =>
+    public static RolloutPlannerInputs State(long latest, params RolloutNode[] nodes) =>
         new()
         {
             Nodes = nodes,
@@ -54,11 +54,11 @@ internal static class Rollout
     /// <summary>A gate that nobody holds, with members that are up or down.</summary>
     public static DisruptionInputs FreeGate(params bool[] healthy) => new(new DisruptionGateState(), Members(healthy), default);
 
-    public static EtcdClusterView Members(params bool[] healthy) =>
+    public static ClusterView Members(params bool[] healthy) =>
         new()
         {
             ClusterId = 7,
-            IsLinearizable = healthy.Count(up => up) >= EtcdClusterView.QuorumOf(healthy.Length),
+            IsLinearizable = healthy.Count(up => up) >= ClusterView.QuorumOf(healthy.Length),
             Members = [.. healthy.Select((up, i) => Member((ulong)i + 1, up))],
         };
 

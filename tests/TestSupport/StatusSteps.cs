@@ -17,7 +17,7 @@ internal static class StatusSteps
         await cluster.ReconcileRevisionsAsync();
         cluster.PutNode("cp1", target: 1, runs: 1);
         cluster.PutNode("cp2", target: 1, runs: 1);
-        cluster.Progress.Step = new RolloutStep.RevisionRolloutComplete();
+        cluster.Progress.Step = new RolloutStep.Settled();
     }
 
     public static Condition Condition(this FakeCluster cluster, string type) =>

@@ -12,7 +12,7 @@ internal sealed class TestMachine : IDisposable
     public static readonly TimeSpan VerifyTimeout = TimeSpan.FromMinutes(5);
 
     private readonly DirectoryInfo _root = TemporaryFolder.CreateInMemory();
-    private readonly SortedSet<string> _active = new(StringComparer.Ordinal) { SystemctlClient.Kubelet, SystemctlClient.Containerd };
+    private readonly SortedSet<string> _active = new(StringComparer.Ordinal) { Systemd.Kubelet, Systemd.Containerd };
     private readonly SortedSet<string> _enabled = new(StringComparer.Ordinal);
     private MachineService _service;
     private bool _goesDown;
@@ -24,7 +24,7 @@ internal sealed class TestMachine : IDisposable
         Write("/etc/motd", "own");
         Write("/etc/real-resolv.conf", "nameserver own");
         File.CreateSymbolicLink(Paths.At("/etc/resolv.conf"), "real-resolv.conf");
-        Write(ContainerdConfigMerger.Path, "# own\nversion = 2\n");
+        Write(ContainerdConfig.Path, "# own\nversion = 2\n");
         Write("/proc/sys/vm/max_map_count", "65530\n");
         Write("/usr/bin/apt-get", "");
         _service = Start();
@@ -204,9 +204,7 @@ internal sealed class TestMachine : IDisposable
 
     private string? Systemctl(string verb, string unit)
     {
-        var exists =
-            unit is SystemctlClient.Kubelet or SystemctlClient.Containerd
-            || Read($"{DesiredFileListBuilder.UnitsDirectory}/{unit}") is not null;
+        var exists = unit is Systemd.Kubelet or Systemd.Containerd || Read($"{DesiredFileListBuilder.UnitsDirectory}/{unit}") is not null;
         switch (verb)
         {
             case "show":

@@ -40,7 +40,7 @@ internal static class Waves
 
     public static ControlPlane Retried(int minutesAgo)
     {
-        var (cluster, time) = (Cluster(), CompactTimeFormatter.Milliseconds(Now.AddMinutes(-minutesAgo)));
+        var (cluster, time) = (Cluster(), CompactTime.Milliseconds(Now.AddMinutes(-minutesAgo)));
         cluster.Metadata.Annotations = new Dictionary<string, string> { [BatchRolloutSummary.RetryAnnotation] = time };
         return cluster;
     }

@@ -13,7 +13,7 @@ namespace Cpctl.Updates.Automatic;
 internal static class AutoUpdatePlanner
 {
     /// <returns>The status to write. If its Target changes, the nodes are moved to that target's versions.</returns>
-    public static UpdatesStatus Next(AutoUpdatePlannerInputs situation)
+    public static UpdatesStatus Next(UpdateDecisionInput situation)
     {
         var status = situation.Status with { Available = null, Blocked = null };
         // A user has chosen another cpctl image. Forget the update's image, so that a later spec without an image does not restore it.
@@ -28,28 +28,28 @@ internal static class AutoUpdatePlanner
         if (next.Target != target || !MayChoose(situation))
             return next;
         var chosen = Choose(status, situation);
-        return chosen.Target != target || UpgradeRehearsalGate.IsReason(chosen.Blocked?.Reason) ? chosen : next;
+        return chosen.Target != target || RehearsalHold.IsReason(chosen.Blocked?.Reason) ? chosen : next;
     }
 
     /// <summary>
     /// Returns why the next release must wait for its rehearsal, a test on a copy of the cluster's data. Null if it need not wait, for
     /// example because only etcd or cpctl would change.
     /// </summary>
-    public static UpdateBlocker? Rehearsal(AutoUpdatePlannerInputs situation, IEnumerable<ControlPlaneNode> nodes)
+    public static UpdateBlocker? Rehearsal(UpdateDecisionInput situation, IEnumerable<ControlPlaneNode> nodes)
     {
         var controlPlane = situation.ControlPlane;
         if (situation.Release is not { } release || !EffectiveSpec.IsLater(release.Kubernetes, controlPlane.Spec.BinaryVersion))
             return null;
         var status = (controlPlane.Status ?? new()) with { Updates = situation.Status with { Available = Describe(release) } };
         const string otherwise = "a newer release in the channel is rehearsed afresh";
-        return UpgradeRehearsalGate.Of(controlPlane with { Status = status }, release.Kubernetes, nodes, otherwise, situation.Now);
+        return RehearsalHold.Of(controlPlane with { Status = status }, release.Kubernetes, nodes, otherwise, situation.Now);
     }
 
     /// <summary>Whether the controller may choose a new release: no update is running, and no cluster verification is due.</summary>
-    public static bool MayChoose(AutoUpdatePlannerInputs situation) =>
+    public static bool MayChoose(UpdateDecisionInput situation) =>
         situation.Status.Target is null or { CompletedAt: not null } && InProgressUpdatePlanner.DueVerification(situation) is null;
 
-    private static UpdatesStatus Choose(UpdatesStatus status, AutoUpdatePlannerInputs situation)
+    private static UpdatesStatus Choose(UpdatesStatus status, UpdateDecisionInput situation)
     {
         if (situation.Index is not { } index)
         {
@@ -66,7 +66,7 @@ internal static class AutoUpdatePlanner
             return status;
 
         status = status with { Available = Describe(release) };
-        if (situation.ControlPlane.Spec.Updates!.Automatic == AutomaticUpdateModes.None)
+        if (situation.ControlPlane.Spec.Updates!.Automatic == AutomaticUpdates.None)
             return status;
 
         var obstacles = UpdateBlockerFinder.Of(situation, release).ToArray();
@@ -88,7 +88,7 @@ internal static class AutoUpdatePlanner
             };
     }
 
-    private static AvailableRelease Describe(ReleaseIndexEntry release) =>
+    private static AvailableRelease Describe(Release release) =>
         new()
         {
             Name = release.Name,

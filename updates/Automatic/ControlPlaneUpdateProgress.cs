@@ -33,7 +33,7 @@ internal sealed record ControlPlaneUpdateProgress
     public static ControlPlaneUpdateProgress Of(
         ControlPlaneSpec spec,
         RevisionStore revisions,
-        IReadOnlyList<RolloutNodeState> nodes,
+        IReadOnlyList<RolloutNode> nodes,
         RolloutStep? step
     )
     {
@@ -54,7 +54,7 @@ internal sealed record ControlPlaneUpdateProgress
             Changed = changed,
             IsInstalled = changed > 0 && changed == nodes.Count,
             Failure =
-                step is RolloutStep.RevisionRolloutFailed stopped && stopped.Revision == latest.Number
+                step is RolloutStep.Stopped stopped && stopped.Revision == latest.Number
                     ? new(stopped.Reason, MayBeMissing: stopped.MissingImage is not null)
                     : null,
         };
@@ -64,9 +64,9 @@ internal sealed record ControlPlaneUpdateProgress
     }
 
     private static bool HasVersions(Revision revision, ControlPlaneSpec spec) =>
-        AgentAppliedSettings.Of(revision) is var settings
+        NodeSettings.Of(revision) is var settings
         && (settings.Version, settings.TrialVersion(), settings.EtcdVersion) == (spec.Version, spec.TrialVersion(), spec.EtcdVersion)
-        && (spec.Images.Cpctl is null || spec.Images.Cpctl == ComponentImages.OfAgent(revision));
+        && (spec.Images.Cpctl is null || spec.Images.Cpctl == Images.OfAgent(revision));
 }
 
 /// <param name="Message">Node and cause.</param>

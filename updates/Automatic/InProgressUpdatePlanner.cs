@@ -21,7 +21,7 @@ internal static class InProgressUpdatePlanner
     private static readonly TimeSpan RetryAfter = TimeSpan.FromDays(1);
 
     /// <summary>If a verification of the cluster is due, returns how many nodes the update has changed so far; otherwise null.</summary>
-    public static int? DueVerification(AutoUpdatePlannerInputs situation)
+    public static int? DueVerification(UpdateDecisionInput situation)
     {
         var (nodes, kubelets) = (situation.Outcome, situation.Kubelets);
         return AutoUpdateThrottle.UnderWay(situation.ControlPlane) switch
@@ -37,7 +37,7 @@ internal static class InProgressUpdatePlanner
     }
 
     /// <param name="status">Must have an unfinished target.</param>
-    public static UpdatesStatus Next(UpdatesStatus status, AutoUpdatePlannerInputs situation)
+    public static UpdatesStatus Next(UpdatesStatus status, UpdateDecisionInput situation)
     {
         var (target, now) = (status.Target!, Rfc3339.WholeSecond(situation.Now));
         // Stop blaming failures on this update if the user's spec now requests a later version.
@@ -47,7 +47,7 @@ internal static class InProgressUpdatePlanner
         if (FailureOf(situation) is { } failure)
             return GiveUp(status, failure, situation);
 
-        if (target.CompletedAt is null && situation.ControlPlane.Spec.Updates!.Automatic == AutomaticUpdateModes.None)
+        if (target.CompletedAt is null && situation.ControlPlane.Spec.Updates!.Automatic == AutomaticUpdates.None)
             return status with { Target = Retreat(target, status.Previous, mayBeMissing: false, situation).Target, Previous = null };
 
         if (DueVerification(situation) is { } changed)
@@ -69,7 +69,7 @@ internal static class InProgressUpdatePlanner
         };
     }
 
-    private static ReleaseFailure? FailureOf(AutoUpdatePlannerInputs situation) =>
+    private static ReleaseFailure? FailureOf(UpdateDecisionInput situation) =>
         situation.Index?.Releases.FirstOrDefault(release => release.Name == situation.Status.Target?.Name)?.Withdrawn is { } why
             ? new($"its publisher has withdrawn it: {why}")
         : TrialOf(situation) is { Rejected: true } trial ? new($"its trial was undone: {trial.Message}")
@@ -77,14 +77,14 @@ internal static class InProgressUpdatePlanner
         : situation.Kubelets.Failure;
 
     /// <summary>The status of the upgrade trial (an undoable minor upgrade) that belongs to this update; null if there is none.</summary>
-    private static UpgradeTrialStatus? TrialOf(AutoUpdatePlannerInputs situation) =>
+    private static UpgradeTrialStatus? TrialOf(UpdateDecisionInput situation) =>
         (situation.ControlPlane.Status?.Upgrade?.Trial, situation.Status.Target) is ({ } trial, { } target)
         && trial.Version == target.Kubernetes
         && (trial.IsOpen || trial.StartedAt >= target.SetAt)
             ? trial
             : null;
 
-    private static UpdateBlocker? Obstacle(AutoUpdatePlannerInputs situation) =>
+    private static UpdateBlocker? Obstacle(UpdateDecisionInput situation) =>
         AutoUpdateThrottle.Pause(situation.ControlPlane.Spec, situation.Now)
         ?? (situation.Kubelets.BlockedDrains is { } drains ? UpdateBlockerFinder.Of(ConditionReasons.DrainBlocked, drains) : null)
         ?? (
@@ -97,18 +97,18 @@ internal static class InProgressUpdatePlanner
     /// Decides from the result of a cluster verification whether the update goes on. A failed verification counts only after
     /// spec.rollout.verifyTimeout and at least two attempts.
     /// </summary>
-    private static UpdatesStatus Judge(UpdatesStatus status, int changed, VerificationResult result, AutoUpdatePlannerInputs situation)
+    private static UpdatesStatus Judge(UpdatesStatus status, int changed, VerificationResult result, UpdateDecisionInput situation)
     {
         var target = status.Target!;
         var problems = result
             .Problems.Where(problem =>
-                problem.Severity == FindingSeverity.Unchecked
+                problem.Severity == Severity.Unchecked
                 || (!problem.IsIgnored && !target.KnownProblems.Contains(VerificationResult.Key(problem), StringComparer.Ordinal))
             )
             .ToArray();
 
         // Don't begin the update if a verification check can't run, because that check could not detect a broken release either.
-        if (target.Verified is null && Array.Find(problems, problem => problem.Severity == FindingSeverity.Unchecked) is { } obstacle)
+        if (target.Verified is null && Array.Find(problems, problem => problem.Severity == Severity.Unchecked) is { } obstacle)
         {
             var cause = VerificationResult.Text(obstacle);
             var message = $"the cluster can't be verified, so no node changes: {cause} (`cpctl verify` runs the same checks)";
@@ -135,7 +135,7 @@ internal static class InProgressUpdatePlanner
         return GiveUp(status, new($"with {with} changed, the cluster fails its verification: {named}"), situation);
     }
 
-    private static UpdatesStatus GiveUp(UpdatesStatus status, ReleaseFailure failure, AutoUpdatePlannerInputs situation)
+    private static UpdatesStatus GiveUp(UpdatesStatus status, ReleaseFailure failure, UpdateDecisionInput situation)
     {
         var (next, consequence) = Retreat(status.Target!, status.Previous, failure.MayBeMissing, situation);
         var failed = new FailedRelease
@@ -157,7 +157,7 @@ internal static class InProgressUpdatePlanner
         UpdateTarget target,
         UpdateTarget? before,
         bool mayBeMissing,
-        AutoUpdatePlannerInputs situation
+        UpdateDecisionInput situation
     )
     {
         if (before is null)

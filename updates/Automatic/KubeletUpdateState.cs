@@ -38,7 +38,7 @@ internal sealed record KubeletUpdateState
     )
     {
         var following = pools
-            .Append(NodePoolRolloutState.Unpooled)
+            .Append(PoolRollouts.Unpooled)
             .Where(pool => KubeletSourceSelector.Follows(pool.Spec.Kubelet, spec))
             .Select(pool => pool.Metadata.Name)
             .ToHashSet(StringComparer.Ordinal);
@@ -59,7 +59,7 @@ internal sealed record KubeletUpdateState
                 .. followers.Where(node => !changed.Contains(node.Metadata.Name) || !HasProved(node)).Select(node => node.Metadata.Name!),
             ],
             IsBusy = followers.Any(node =>
-                node is { Spec.Drain.State: NodeDrainProgress.Done } and not { Status.Machine.Updates.Failure: not null }
+                node is { Spec.Drain.State: NodeDrain.Done } and not { Status.Machine.Updates.Failure: not null }
                 && !AgentLiveness.IsSilent(node, now)
             ),
             Failure = followers.Select(node => FailureOf(node, version)).FirstOrDefault(failure => failure is not null),
@@ -67,8 +67,7 @@ internal sealed record KubeletUpdateState
         };
     }
 
-    private static bool HasProved(ControlPlaneNode node) =>
-        !NodePoolKubeletOverrides.IsPending(node) && !MachineConfigProgress.IsUnderWay(node);
+    private static bool HasProved(ControlPlaneNode node) => !PoolKubelet.IsPending(node) && !MachineConfigProgress.IsUnderWay(node);
 
     private static ReleaseFailure? FailureOf(ControlPlaneNode node, ReleaseVersion? version)
     {
@@ -81,9 +80,9 @@ internal sealed record KubeletUpdateState
             return !isOfSystem && MachineConfigProgress.Failure(node) is { } problem ? new($"{what}: {problem}", MayBeMissing: true) : null;
 
         return
-            NodePoolKubeletOverrides.Read(node.Spec.PoolKubelet)?.Program?.Version == version
+            PoolKubelet.Read(node.Spec.PoolKubelet)?.Program?.Version == version
             && !HasProved(node)
-            && NodePoolRolloutState.FailureOf(node) is { } why
+            && PoolRollouts.FailureOf(node) is { } why
             ? new($"{what}: {why}", MayBeMissing: node.Status?.MissingImage is not null)
             : null;
     }

@@ -14,12 +14,7 @@ internal static class ReleaseSelector
     /// <param name="controlPlane">Must carry the effective spec, whose versions are running or being rolled out.</param>
     /// <param name="failed">Releases that failed in this cluster.</param>
     /// <returns>Null when the cluster runs the newest.</returns>
-    public static ReleaseIndexEntry? Of(
-        ReleaseIndex index,
-        ControlPlane controlPlane,
-        IReadOnlyList<FailedRelease> failed,
-        DateTimeOffset now
-    )
+    public static Release? Of(ReleaseIndex index, ControlPlane controlPlane, IReadOnlyList<FailedRelease> failed, DateTimeOffset now)
     {
         var spec = controlPlane.Spec;
         if (spec.Updates is not { } updates)
@@ -48,16 +43,16 @@ internal static class ReleaseSelector
         (ReleaseVersion.TryParse(version), ReleaseVersion.TryParse(runs)) is ({ } next, { } present)
         && next > present
         && next.Major == present.Major
-        && next.Minor - present.Minor <= (spec.Updates?.Automatic == AutomaticUpdateModes.Minor ? 1 : 0);
+        && next.Minor - present.Minor <= (spec.Updates?.Automatic == AutomaticUpdates.Minor ? 1 : 0);
 
     public static bool IsOtherMinor(string one, string other) =>
         ReleaseVersion.TryParse(one)?.Minor != ReleaseVersion.TryParse(other)?.Minor;
 
     /// <summary>The recorded failure that still excludes the release; null if it may be tried.</summary>
-    public static FailedRelease? Failure(ReleaseIndexEntry release, IEnumerable<FailedRelease> failed, DateTimeOffset now) =>
+    public static FailedRelease? Failure(Release release, IEnumerable<FailedRelease> failed, DateTimeOffset now) =>
         failed.LastOrDefault(one => one.Name == release.Name && (one.RetryAt is not { } again || again > now));
 
-    public static bool IsOldEnough(ReleaseIndexEntry release, UpdatesSpec updates, DateTimeOffset now) =>
+    public static bool IsOldEnough(Release release, UpdatesSpec updates, DateTimeOffset now) =>
         release.Published + GoDuration.Parse(updates.SoakDuration) <= now;
 
     /// <summary>
@@ -77,7 +72,7 @@ internal static class ReleaseSelector
     /// Whether the release is an allowed upgrade of Kubernetes. A release with the running Kubernetes version also counts if it upgrades
     /// etcd, cpctl or outdated kubelets.
     /// </summary>
-    private static bool IsUpgrade(ReleaseIndexEntry release, ControlPlane controlPlane)
+    private static bool IsUpgrade(Release release, ControlPlane controlPlane)
     {
         var spec = controlPlane.Spec;
         return EffectiveSpec.IsSame(release.Kubernetes, spec.Version)

@@ -13,7 +13,7 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Updates.Automatic;
 
 /// <summary>
-/// Starts, verifies and ends upgrade trials, as <see cref="UpgradeTrialPlanner"/> decides. In a trial, a new minor version emulates the old
+/// Starts, verifies and ends upgrade trials, as <see cref="TrialDecision"/> decides. In a trial, a new minor version emulates the old
 /// one, so the upgrade can be undone. The controller only writes status.upgrade.trial, which changes the <see cref="EffectiveSpec"/>; other
 /// controllers roll that out. Runs in the leading operator.
 /// </summary>
@@ -58,34 +58,25 @@ public sealed partial class TrialController : ControlPlaneControllerBase
     {
         if (_caches.Revisions.Latest() is not { } latest)
             return ReconcileResult.After(PollInterval);
-        var isOver =
-            controlPlane.Status?.Upgrade?.Trial
-            is null
-                or { Phase: UpgradeTrialPhases.Committed or UpgradeTrialPhases.Undone, Rejected: false };
-        if (isOver && !UpgradeTrialVersionRule.IsDue(controlPlane.Spec, AgentAppliedSettings.Of(latest)))
+        var isOver = controlPlane.Status?.Upgrade?.Trial is null or { Phase: TrialPhases.Committed or TrialPhases.Undone, Rejected: false };
+        if (isOver && !TrialRule.IsDue(controlPlane.Spec, NodeSettings.Of(latest)))
             return ReconcileResult.Done;
 
         // Read the stored object: the cache has the effective spec, in which an upgrade trial replaces the requested version.
         var stored = await _client.GetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
         var wanted = stored with { Spec = EffectiveSpec.Of(stored.Spec, stored.Status?.Updates?.Target) };
         var now = Time.GetUtcNow();
-        var input = new UpgradeTrialPlannerInputs(
-            wanted,
-            latest.Number,
-            SettingsOf,
-            RolloutNodeStateBuilder.Read(_caches.Nodes.List(), wanted, now),
-            now
-        )
+        var input = new TrialInput(wanted, latest.Number, SettingsOf, RolloutNodeList.Read(_caches.Nodes.List(), wanted, now), now)
         {
-            IsAccepted = ControlPlaneSpecValidator.CheckInCluster(wanted.Spec, _caches).Count == 0,
+            IsAccepted = SpecRules.CheckInCluster(wanted.Spec, _caches).Count == 0,
         };
-        var step = UpgradeTrialPlanner.DueVerification(input);
+        var step = TrialDecision.DueVerification(input);
         var result = step is null ? null : _verifier.ResultOf(step);
-        if (UpgradeTrialPlanner.Next(input with { Verification = result }) is not { } next)
+        if (TrialDecision.Next(input with { Verification = result }) is not { } next)
             return ReconcileResult.After(PollInterval);
         if (await TryWriteAsync(stored, next, cancellationToken) && next.Phase != input.Trial?.Phase)
             return ReconcileResult.After(PollInterval);
-        if (step is null || (result is not null && UpgradeTrialPlanner.Problems(next, result).Count == 0))
+        if (step is null || (result is not null && TrialDecision.Problems(next, result).Count == 0))
             return ReconcileResult.After(PollInterval);
 
         // Delay the retry of a failed verification here, because every status change triggers a reconcile at once.
@@ -99,8 +90,7 @@ public sealed partial class TrialController : ControlPlaneControllerBase
             UpdateVerifier.IsExcused(_caches.KubeNodes.Get(null, name), _caches.Nodes.Get(null, name), next.StartedAt, Time.GetUtcNow());
     }
 
-    private ControlPlaneSpec? SettingsOf(long number) =>
-        _caches.Revisions.Find(number) is { } revision ? AgentAppliedSettings.Of(revision) : null;
+    private ControlPlaneSpec? SettingsOf(long number) => _caches.Revisions.Find(number) is { } revision ? NodeSettings.Of(revision) : null;
 
     /// <returns>Whether the status has changed.</returns>
     private async Task<bool> TryWriteAsync(ControlPlane stored, UpgradeTrialStatus next, CancellationToken cancellationToken)
@@ -124,7 +114,7 @@ public sealed partial class TrialController : ControlPlaneControllerBase
         if (next.Phase != before?.Phase)
         {
             var (severity, reason) =
-                next.Phase == UpgradeTrialPhases.Undoing
+                next.Phase == TrialPhases.Undoing
                     ? (EventSeverity.Warning, EventReasons.TrialUndone)
                     : (EventSeverity.Normal, EventReasons.TrialProgressed);
             var text = $"the trial of {UpgradeStatusFormatter.OfTrial(next) ?? $"{next.Version} is committed"}";

@@ -32,7 +32,7 @@ internal static class UpdateBlockerFinder
             .. plan.Apis.Where(use => use.IsUsedByClients).Select(UpgradeFindings.Api).Select(As(ConditionReasons.RemovedApiInUse)),
         ];
 
-    public static IEnumerable<UpdateBlocker> Of(AutoUpdatePlannerInputs situation, ReleaseIndexEntry release)
+    public static IEnumerable<UpdateBlocker> Of(UpdateDecisionInput situation, Release release)
     {
         var (controlPlane, updates, now) = (situation.ControlPlane, situation.ControlPlane.Spec.Updates!, situation.Now);
         if (ReleaseSelector.Failure(release, situation.Status.Failed, now) is { } failed)
@@ -120,12 +120,12 @@ internal static class UpdateBlockerFinder
         : now - verified > OldestBackup ? $"the newest verified backup is of {Rfc3339.Seconds(verified)}, more than a day ago"
         : null;
 
-    private static string? Window(AutoUpdatePlannerInputs situation, IReadOnlyList<UpdateWindow> windows)
+    private static string? Window(UpdateDecisionInput situation, IReadOnlyList<UpdateWindow> windows)
     {
         if (windows.Count == 0)
             return null;
-        var next = MaintenanceWindowEvaluator.Next(windows, situation.Now);
-        if (MaintenanceWindowEvaluator.OpenUntil(windows, situation.Now) is not { } closes)
+        var next = UpdateWindows.Next(windows, situation.Now);
+        if (UpdateWindows.OpenUntil(windows, situation.Now) is not { } closes)
             return next;
 
         // Estimate the update's duration: each node succeeds or fails within verifyTimeout.
@@ -136,5 +136,5 @@ internal static class UpdateBlockerFinder
                 + $"and {situation.Nodes} nodes may need {GoDuration.Format(needed)} (spec.rollout.verifyTimeout for each); {next}";
     }
 
-    private static Func<CheckFinding, UpdateBlocker> As(string reason) => finding => Of(reason, $"{finding.About}: {finding.What}");
+    private static Func<Finding, UpdateBlocker> As(string reason) => finding => Of(reason, $"{finding.About}: {finding.What}");
 }

@@ -94,7 +94,7 @@ public sealed partial class UpdateController : ControlPlaneControllerBase
             return ReconcileResult.Done;
         }
 
-        if (!MaintenanceWindowEvaluator.AreValid(controlPlane.Spec))
+        if (!UpdateWindows.AreValid(controlPlane.Spec))
             return ReconcileResult.Done;
 
         var known = Known(controlPlane.Status?.Updates, updates, Time.GetUtcNow());
@@ -139,12 +139,12 @@ public sealed partial class UpdateController : ControlPlaneControllerBase
                 Failed = status?.Failed ?? [],
             };
 
-    private AutoUpdatePlannerInputs Situation(ControlPlane controlPlane, UpdatesStatus known, IndexFetchResult check)
+    private UpdateDecisionInput Situation(ControlPlane controlPlane, UpdatesStatus known, IndexFetchResult check)
     {
         var (all, now) = (_caches.Nodes.List(), Time.GetUtcNow());
-        var nodes = RolloutNodeStateBuilder.Read(all, controlPlane, now);
+        var nodes = RolloutNodeList.Read(all, controlPlane, now);
         var workers = WorkerSettingsRollout.Of(controlPlane, _caches.Pools.List(), all, _caches.KubeNodes.List(), now);
-        var situation = new AutoUpdatePlannerInputs
+        var situation = new UpdateDecisionInput
         {
             ControlPlane = controlPlane,
             Status = known,
@@ -164,11 +164,7 @@ public sealed partial class UpdateController : ControlPlaneControllerBase
     /// Computes the next status.updates. Cached pre-upgrade checks may explain why a release is blocked, but the checks always run again
     /// before an update starts.
     /// </summary>
-    private async Task<UpdatesStatus> DecideAsync(
-        AutoUpdatePlannerInputs situation,
-        DateTimeOffset check,
-        CancellationToken cancellationToken
-    )
+    private async Task<UpdatesStatus> DecideAsync(UpdateDecisionInput situation, DateTimeOffset check, CancellationToken cancellationToken)
     {
         if (situation.Release is not { } release || !AutoUpdatePlanner.MayChoose(situation))
             return AutoUpdatePlanner.Next(situation);

@@ -16,7 +16,7 @@ internal static class UpdateTargetBuilder
     /// its version if the release's is not an allowed next version.
     /// </summary>
     /// <param name="controlPlane">Must carry the effective spec, with spec.updates.</param>
-    public static UpdateTarget Of(ReleaseIndexEntry release, ControlPlane controlPlane, DateTimeOffset now)
+    public static UpdateTarget Of(Release release, ControlPlane controlPlane, DateTimeOffset now)
     {
         var running = Before(release, controlPlane, now);
         var target = new UpdateTarget
@@ -35,7 +35,7 @@ internal static class UpdateTargetBuilder
 
     /// <summary>Records the running versions for a later rollback, when the spec may no longer name them.</summary>
     /// <inheritdoc cref="Of"/>
-    public static UpdateTarget Before(ReleaseIndexEntry release, ControlPlane controlPlane, DateTimeOffset now)
+    public static UpdateTarget Before(Release release, ControlPlane controlPlane, DateTimeOffset now)
     {
         var (spec, present) = (controlPlane.Spec, controlPlane.Status?.Updates?.Target ?? new());
         var (isKubernetes, isEtcd) = (
@@ -61,9 +61,9 @@ internal static class UpdateTargetBuilder
     }
 
     /// <summary>The release's cpctl image, in the running image's repository; null unless its version is later.</summary>
-    public static string? CpctlImage(ReleaseIndexEntry release, ControlPlane controlPlane) =>
-        RunningCpctl(controlPlane) is { } running && EffectiveSpec.IsLater(release.Cpctl, ImageTagParser.Of(running))
-            ? $"{ImageTagParser.Repository(running)}:{release.Cpctl}{EffectiveSpec.DigestOf("cpctl", release.Images)}"
+    public static string? CpctlImage(Release release, ControlPlane controlPlane) =>
+        RunningCpctl(controlPlane) is { } running && EffectiveSpec.IsLater(release.Cpctl, ImageTag.Of(running))
+            ? $"{ImageTag.Repository(running)}:{release.Cpctl}{EffectiveSpec.DigestOf("cpctl", release.Images)}"
             : null;
 
     /// <summary>

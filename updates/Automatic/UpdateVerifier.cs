@@ -35,7 +35,7 @@ internal sealed class UpdateVerifier(Func<CancellationToken, Task<IReadOnlyList<
         return result;
     }
 
-    private async Task<IReadOnlyList<CheckFinding>> ProblemsAsync(Func<string, bool> isExcused, CancellationToken cancellationToken)
+    private async Task<IReadOnlyList<Finding>> ProblemsAsync(Func<string, bool> isExcused, CancellationToken cancellationToken)
     {
         try
         {
@@ -52,7 +52,7 @@ internal sealed class UpdateVerifier(Func<CancellationToken, Task<IReadOnlyList<
         }
         catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException or CpctlException)
         {
-            return [new(FindingSeverity.Unchecked, null, e.Message, Remedy: "") { Check = ClusterVerification.ApiCheck }];
+            return [new(Severity.Unchecked, null, e.Message, Remedy: "") { Check = ClusterVerification.ApiCheck }];
         }
     }
 }
@@ -67,10 +67,10 @@ internal sealed record VerificationStep(DateTimeOffset? SetAt, DateTimeOffset? C
 /// <param name="Problems">Empty when every check passed. Problems of nodes that are unrelated to the release are marked as ignored.</param>
 /// <param name="Attempts">The number of attempts for this step.</param>
 /// <param name="Elapsed">From the beginning of the first attempt to the end of this one.</param>
-internal sealed record VerificationResult(IReadOnlyList<CheckFinding> Problems, int Attempts, TimeSpan Elapsed)
+internal sealed record VerificationResult(IReadOnlyList<Finding> Problems, int Attempts, TimeSpan Elapsed)
 {
     /// <summary>Identifies a problem in <see cref="UpdateTarget.KnownProblems"/>.</summary>
-    public static string Key(CheckFinding problem) => problem.About is null ? problem.Check : $"{problem.Check}/{problem.About}";
+    public static string Key(Finding problem) => problem.About is null ? problem.Check : $"{problem.Check}/{problem.About}";
 
-    public static string Text(CheckFinding problem) => $"{Key(problem)}: {problem.What}";
+    public static string Text(Finding problem) => $"{Key(problem)}: {problem.What}";
 }

@@ -54,7 +54,7 @@ public sealed class ManifestPreviewer(IKubernetesClient api, IDynamicClient obje
             var unknown = $"effects on pools and add-ons, deletions too, may be missing: {e.Message}";
             preview = preview with
             {
-                Findings = [.. preview.Findings, new(FindingSeverity.Warning, "cluster", unknown, "Use an account that may read them.")],
+                Findings = [.. preview.Findings, new(Severity.Warning, "cluster", unknown, "Use an account that may read them.")],
             };
         }
 
@@ -98,11 +98,11 @@ public sealed class ManifestPreviewer(IKubernetesClient api, IDynamicClient obje
                 );
             }
 
-            var stored = await ManifestConfigMapStore.ReadAsync(api, name, cancellationToken);
+            var stored = await ManifestStorage.ReadAsync(api, name, cancellationToken);
             var present = JsonSerializer.SerializeToNode(stored ?? new(), ApiJson.Default.ConfigMap)!.AsObject();
             var wanted = KubectlApplyPrediction.Merge(
                 replaces ? null : present,
-                ManifestConfigMapStore.KeepRendered(written, stored),
+                ManifestStorage.KeepRendered(written, stored),
                 KubectlApplyPrediction.LastApplied(stored?.Metadata)
             );
             maps.Add(wanted.Deserialize(ApiJson.Default.ConfigMap)!);
@@ -180,8 +180,8 @@ public sealed class ManifestPreviewer(IKubernetesClient api, IDynamicClient obje
         if (pool.Name is null || pool.Problems(facts.Wanted, secrets) is not { Count: > 0 } problems)
             return preview.With(pool.Effects(facts.Present, facts.Wanted));
         var isInFile = file.Pools.ContainsKey(pool.Name);
-        var findings = problems.Select(problem => new CheckFinding(
-            isInFile ? FindingSeverity.Error : FindingSeverity.Warning,
+        var findings = problems.Select(problem => new Finding(
+            isInFile ? Severity.Error : Severity.Warning,
             $"NodePool {pool.Name} {problem.Path}",
             $"{problem.What}; {problem.Why}",
             problem.Remedy

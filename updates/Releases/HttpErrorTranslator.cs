@@ -23,7 +23,7 @@ internal static class HttpErrorTranslator
             : AuthChallenge.Of(response).Select(one => one["error_description"] ?? one["error"]).OfType<string>().FirstOrDefault();
         var quote = explanation is null
             ? ""
-            : $" ({UntrustedTextEscaper.OfLine(explanation.Length > LongestQuote ? explanation[..LongestQuote] + "…" : explanation)})";
+            : $" ({EscapedText.OfLine(explanation.Length > LongestQuote ? explanation[..LongestQuote] + "…" : explanation)})";
         throw new HttpRequestException(
             $"the server answers {(int)response.StatusCode} {response.StatusCode}{quote}",
             inner: null,

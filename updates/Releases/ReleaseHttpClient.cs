@@ -26,7 +26,7 @@ internal sealed class ReleaseHttpClient(TrustAnchors? trust, DockerConfigCredent
     private const int MostRedirects = 10;
 
     private readonly HttpClient _http = new(
-        NetworkConnector.Current.Handler(
+        Network.Current.Handler(
             proxies.Apply(
                 new SocketsHttpHandler
                 {

@@ -14,25 +14,25 @@ internal sealed record ReleaseImage(string Component, string Tag, string? Pin)
     public static IReadOnlyList<string> Components { get; } =
     ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy", "kubelet", OfCpctl];
 
-    /// <summary>The components that a release pins in <see cref="ReleaseIndexEntry.AddonImages"/>.</summary>
+    /// <summary>The components that a release pins in <see cref="Release.AddonImages"/>.</summary>
     public static IReadOnlyList<string> Addons { get; } = [CoreDnsReleases.Component];
 
     /// <summary>Whether a registry may lack the image, because many clusters run without this component.</summary>
     public bool IsOptional => Pin is null && Component is "kube-proxy" or "kubelet" or CoreDnsReleases.Component;
 
     /// <summary>COMPONENT@sha256:… of every image that the release pins.</summary>
-    public static IReadOnlyList<string> Pins(ReleaseIndexEntry release) => [.. release.Images, .. release.AddonImages ?? []];
+    public static IReadOnlyList<string> Pins(Release release) => [.. release.Images, .. release.AddonImages ?? []];
 
     /// <summary>
     /// Returns the release with the given image digests (COMPONENT@sha256:…), split into component images and add-on images.
     /// </summary>
-    public static ReleaseIndexEntry WithPins(ReleaseIndexEntry release, IEnumerable<string> pins)
+    public static Release WithPins(Release release, IEnumerable<string> pins)
     {
         var isAddon = pins.ToLookup(pin => Addons.Contains(pin.Split('@')[0], StringComparer.Ordinal));
         return release with { Images = [.. isAddon[false]], AddonImages = isAddon.Contains(true) ? [.. isAddon[true]] : null };
     }
 
-    public static IEnumerable<ReleaseImage> Of(ReleaseIndexEntry release) =>
+    public static IEnumerable<ReleaseImage> Of(Release release) =>
         from component in Components.Concat(Addons)
         let tag = component switch
         {

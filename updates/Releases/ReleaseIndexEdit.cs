@@ -6,7 +6,7 @@ namespace Cpctl.Updates.Releases;
 public sealed record ReleaseIndexEdit
 {
     /// <summary>The release to add, or to replace the one with the same name; null for none.</summary>
-    public ReleaseIndexEntry? Release { get; init; }
+    public Release? Release { get; init; }
 
     /// <summary>The name of a release to mark as withdrawn, so that no cluster installs it; null for none.</summary>
     public string? Withdraw { get; init; }
@@ -55,7 +55,7 @@ public sealed record ReleaseIndexEdit
     /// Merges a release into the index's existing entry of the same name. If the versions are unchanged, omitted fields keep their values.
     /// New versions or digests are untested, so they reset the publication time, from which clusters measure a release's age.
     /// </summary>
-    private static ReleaseIndexEntry Again(ReleaseIndexEntry before, ReleaseIndexEntry release, DateTimeOffset now)
+    private static Release Again(Release before, Release release, DateTimeOffset now)
     {
         if ((before.Kubernetes, before.Etcd, before.Cpctl) != (release.Kubernetes, release.Etcd, release.Cpctl ?? before.Cpctl))
             return release with { Published = now };

@@ -44,7 +44,7 @@ internal static partial class ReleaseIndexParser
             ? $"two releases have the name {twice.Key}"
         : null;
 
-    private static string? Problem(ReleaseIndexEntry release)
+    private static string? Problem(Release release)
     {
         string? Of(string what) => $"release \"{release.Name}\": {what}";
         return !Name().IsMatch(release.Name) ? Of("its name must consist of letters, digits, dots, dashes and plus signs")
@@ -67,10 +67,10 @@ internal static partial class ReleaseIndexParser
             : null;
     }
 
-    private static IEnumerable<string?> Texts(ReleaseIndexEntry release) =>
+    private static IEnumerable<string?> Texts(Release release) =>
         [.. ReleaseImage.Pins(release), .. release.Channels, .. release.From, .. release.SecurityFixes, .. release.KnownFaults];
 
-    private static IEnumerable<string> Pinned(ReleaseIndexEntry release) => ReleaseImage.Pins(release).Select(image => image.Split('@')[0]);
+    private static IEnumerable<string> Pinned(Release release) => ReleaseImage.Pins(release).Select(image => image.Split('@')[0]);
 
     /// <summary>
     /// Whether a pinned image has the form COMPONENT@DIGEST. If <paramref name="components"/> is null, any component is accepted, because a

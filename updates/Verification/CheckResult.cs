@@ -7,7 +7,7 @@ namespace Cpctl.Updates.Verification;
 /// <param name="Time">How long it took.</param>
 /// <param name="Detail">What was found, as a clause.</param>
 /// <param name="Problems">Empty unless the check failed. A problem that concerns one node names it in About.</param>
-public sealed record CheckResult(string Name, CheckOutcome Outcome, TimeSpan Time, string Detail, IReadOnlyList<CheckFinding> Problems);
+public sealed record CheckResult(string Name, CheckOutcome Outcome, TimeSpan Time, string Detail, IReadOnlyList<Finding> Problems);
 
 public enum CheckOutcome
 {

@@ -23,7 +23,7 @@ internal sealed class CheckRunner(TimeProvider time, TimeSpan limit)
         catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
         {
             const string Remedy = "Check the control plane: `cpctl status`.";
-            verdict = CheckFindings.Of("", new CheckFinding(FindingSeverity.Unchecked, null, ApiRejectionClassifier.Explain(e), Remedy));
+            verdict = CheckFindings.Of("", new Finding(Severity.Unchecked, null, ApiRejectionClassifier.Explain(e), Remedy));
         }
 
         return new CheckResult(name, verdict.Outcome, time.GetElapsedTime(started), verdict.Detail, verdict.Problems);

@@ -41,7 +41,7 @@ public sealed class ClusterVerification(IKubernetesClient api, PodExec exec, Tim
 
         var images = await PrepareAsync(cancellationToken);
         var nodes = await api.ListAllAsync(ResourceTypes.Nodes, null, null, cancellationToken);
-        var space = await VerificationNamespace.CreateAsync(api, time, cancellationToken);
+        var space = await TestNamespace.CreateAsync(api, time, cancellationToken);
         using var run = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         CheckResult cleaned;
         try
@@ -63,14 +63,14 @@ public sealed class ClusterVerification(IKubernetesClient api, PodExec exec, Tim
     public async Task<string> DryRunAsync(CancellationToken cancellationToken)
     {
         var images = await PrepareAsync(cancellationToken);
-        await VerificationNamespace.CreateAsync(api, time, cancellationToken);
+        await TestNamespace.CreateAsync(api, time, cancellationToken);
         return images.Any;
     }
 
-    private async Task<AgentImageFinder> PrepareAsync(CancellationToken cancellationToken)
+    private async Task<AgentImages> PrepareAsync(CancellationToken cancellationToken)
     {
         await RequiredRbacRule.RequireAllAsync(api, cancellationToken);
-        return new AgentImageFinder(
+        return new AgentImages(
             await api.ListAllAsync(ResourceTypes.Pods, StaticPod.Agent.Namespace, $"component={ComponentNames.Agent}", cancellationToken)
         );
     }
@@ -78,15 +78,15 @@ public sealed class ClusterVerification(IKubernetesClient api, PodExec exec, Tim
     private async IAsyncEnumerable<CheckResult> CheckAsync(
         string ns,
         IReadOnlyList<KubeNode> nodes,
-        AgentImageFinder images,
+        AgentImages images,
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        var manifests = new VerificationManifests(ns);
+        var manifests = new TestManifests(ns);
 
         // Use a dedicated service account. "default" exists only once the controller manager has created it, and a broken controller
         // manager should fail only one check.
-        await api.CreateAsync(VerificationResourceTypes.ServiceAccounts, manifests.ServiceAccount, cancellationToken);
+        await api.CreateAsync(TestResourceTypes.ServiceAccounts, manifests.ServiceAccount, cancellationToken);
         var controlPlane = new ControlPlaneChecks(api, _runner, manifests, ns, images);
         var each = new NodeChecks(api, _runner, manifests, ns, images);
         Task<CheckResult>[] first =

@@ -57,7 +57,7 @@ public sealed class ConformanceRun(IKubernetesClient api, TimeProvider time, Tex
     {
         await api.TryCreateAsync(ResourceTypes.Namespaces, new Namespace { Metadata = new() { Name = Name } }, cancellationToken);
         var owner = new Namespace { Metadata = new() { Uid = Guid.Empty.ToString() } };
-        await api.TryCreateAsync(VerificationResourceTypes.ClusterRoleBindings, Binding(owner), cancellationToken);
+        await api.TryCreateAsync(TestResourceTypes.ClusterRoleBindings, Binding(owner), cancellationToken);
         return await ImageAsync(image, cancellationToken);
     }
 
@@ -98,15 +98,15 @@ public sealed class ConformanceRun(IKubernetesClient api, TimeProvider time, Tex
         }
 
         await api.TryCreateAsync(
-            VerificationResourceTypes.ServiceAccounts,
-            VerificationResourceTypes.New(VerificationResourceTypes.ServiceAccounts, Name, Name, null),
+            TestResourceTypes.ServiceAccounts,
+            TestResourceTypes.New(TestResourceTypes.ServiceAccounts, Name, Name, null),
             cancellationToken
         );
-        await api.TryCreateAsync(VerificationResourceTypes.ClusterRoleBindings, Binding(space), cancellationToken);
+        await api.TryCreateAsync(TestResourceTypes.ClusterRoleBindings, Binding(space), cancellationToken);
         if (
             !await api.TryCreateAsync(
-                VerificationResourceTypes.Pods,
-                VerificationResourceTypes.New(VerificationResourceTypes.Pods, Name, Name, PodSpec(image, focus)),
+                TestResourceTypes.Pods,
+                TestResourceTypes.New(TestResourceTypes.Pods, Name, Name, PodSpec(image, focus)),
                 cancellationToken
             )
         )
@@ -120,12 +120,7 @@ public sealed class ConformanceRun(IKubernetesClient api, TimeProvider time, Tex
     /// </summary>
     private static VerificationObject Binding(Namespace space)
     {
-        var binding = VerificationResourceTypes.New(
-            VerificationResourceTypes.ClusterRoleBindings,
-            null,
-            $"{Name}-{space.Metadata.Uid}",
-            null
-        );
+        var binding = TestResourceTypes.New(TestResourceTypes.ClusterRoleBindings, null, $"{Name}-{space.Metadata.Uid}", null);
         binding.Metadata.OwnerReferences =
         [
             new()

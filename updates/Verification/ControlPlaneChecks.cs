@@ -6,13 +6,7 @@ using Cpctl.KubeClient;
 namespace Cpctl.Updates.Verification;
 
 /// <summary>Checks of API server, controller manager and scheduler.</summary>
-internal sealed class ControlPlaneChecks(
-    IKubernetesClient api,
-    CheckRunner runner,
-    VerificationManifests manifests,
-    string ns,
-    AgentImageFinder images
-)
+internal sealed class ControlPlaneChecks(IKubernetesClient api, CheckRunner runner, TestManifests manifests, string ns, AgentImages images)
 {
     private const string Scheduled = "scheduled";
     private const string Deployed = "deployed";
@@ -22,7 +16,7 @@ internal sealed class ControlPlaneChecks(
     public async Task<CheckFindings> SecretsAsync(CancellationToken cancellationToken)
     {
         var content = SHA256.HashData(System.Text.Encoding.UTF8.GetBytes(ns));
-        var meta = new ObjectMeta { Namespace = ns, Name = VerificationManifests.Name };
+        var meta = new ObjectMeta { Namespace = ns, Name = TestManifests.Name };
         await api.CreateAsync(
             ResourceTypes.Secrets,
             new Secret
@@ -32,12 +26,12 @@ internal sealed class ControlPlaneChecks(
             },
             cancellationToken
         );
-        var read = await api.GetAsync(ResourceTypes.Secrets, ns, VerificationManifests.Name, cancellationToken);
+        var read = await api.GetAsync(ResourceTypes.Secrets, ns, TestManifests.Name, cancellationToken);
         return read.Data?.GetValueOrDefault(Content)?.SequenceEqual(content) == true
             ? CheckFindings.Of("written and read")
             : CheckFindings.Of(
                 "",
-                CheckFinding.Error(
+                Finding.Error(
                     "a Secret is read with other content than was written",
                     "Check that every node has the same encryption keys: `cpctl certs list`."
                 )
@@ -47,9 +41,9 @@ internal sealed class ControlPlaneChecks(
     /// <summary>Creates a ConfigMap and waits until a watch from an earlier resource version delivers it.</summary>
     public async Task<CheckFindings> WatchAsync(CancellationToken cancellationToken)
     {
-        var selector = $"metadata.name={VerificationManifests.Name}";
+        var selector = $"metadata.name={TestManifests.Name}";
         var before = await api.ListAsync(ResourceTypes.ConfigMaps, ns, new ListOptions { FieldSelector = selector }, cancellationToken);
-        var meta = new ObjectMeta { Namespace = ns, Name = VerificationManifests.Name };
+        var meta = new ObjectMeta { Namespace = ns, Name = TestManifests.Name };
         var created = await api.CreateAsync(ResourceTypes.ConfigMaps, new ConfigMap { Metadata = meta }, cancellationToken);
         var options = new WatchOptions
         {
@@ -65,14 +59,14 @@ internal sealed class ControlPlaneChecks(
 
         return CheckFindings.Of(
             "",
-            CheckFinding.Error("a watch does not deliver a new ConfigMap", "Check kube-apiserver and etcd: `cpctl status`.")
+            Finding.Error("a watch does not deliver a new ConfigMap", "Check kube-apiserver and etcd: `cpctl status`.")
         );
     }
 
     /// <summary>Creates a Deployment and waits until the controllers have created its ReplicaSet and pod.</summary>
     public async Task<CheckFindings> ControllersAsync(CancellationToken cancellationToken)
     {
-        await api.CreateAsync(VerificationResourceTypes.Deployments, manifests.Deployment(Deployed, images.Any), cancellationToken);
+        await api.CreateAsync(TestResourceTypes.Deployments, manifests.Deployment(Deployed, images.Any), cancellationToken);
         var pods = await runner.UntilAsync(
             () => api.ListAllAsync(ResourceTypes.Pods, ns, $"app={Deployed}", cancellationToken),
             seen => seen.Count > 0,
@@ -86,8 +80,8 @@ internal sealed class ControlPlaneChecks(
         return CheckFindings.Of(
             "",
             refusal is null
-                ? CheckFinding.Error("a Deployment gets no pod", "Check kube-controller-manager: `cpctl status`.")
-                : CheckFinding.Error(
+                ? Finding.Error("a Deployment gets no pod", "Check kube-controller-manager: `cpctl status`.")
+                : Finding.Error(
                     $"a Deployment gets no pod: {refusal.Message}",
                     "Change what refuses the pod, such as a quota or an admission webhook."
                 )
@@ -97,7 +91,7 @@ internal sealed class ControlPlaneChecks(
     /// <summary>Creates a pod that the scheduler has to assign to a node, where it runs.</summary>
     public async Task<CheckFindings> SchedulerAsync(CancellationToken cancellationToken)
     {
-        await api.CreateAsync(VerificationResourceTypes.Pods, manifests.ScheduledPod(Scheduled, images.Any), cancellationToken);
+        await api.CreateAsync(TestResourceTypes.Pods, manifests.ScheduledPod(Scheduled, images.Any), cancellationToken);
         var pod = await runner.UntilAsync(
             () => api.GetAsync(ResourceTypes.Pods, ns, Scheduled, cancellationToken),
             seen => seen.Status?.Phase is "Running" or "Failed",

@@ -7,11 +7,11 @@ internal static class NetworkProbeFindings
 {
     /// <param name="from">The node of the probing pod.</param>
     /// <param name="peer">The pod that was probed.</param>
-    public static CheckFinding? OfPeer(string from, NodeTestPod peer, ProbeResult result) =>
+    public static Finding? OfPeer(string from, NodeTestPod peer, ProbeResult result) =>
         result.Problem is null
             ? null
             : new(
-                FindingSeverity.Error,
+                Severity.Error,
                 from,
                 $"its pod does not reach the pod on {peer.Node} ({peer.Ip}): {result.Problem}",
                 $"Check the network plugin on {from} and {peer.Node}, and the firewall and the MTU between them. "
@@ -19,11 +19,11 @@ internal static class NetworkProbeFindings
             );
 
     /// <param name="node">The node of the probing pod.</param>
-    public static CheckFinding? OfService(string node, ProbeResult result) =>
+    public static Finding? OfService(string node, ProbeResult result) =>
         result.Problem is null
             ? null
             : new(
-                FindingSeverity.Error,
+                Severity.Error,
                 node,
                 $"a new Service ({result.Target}) does not answer: {result.Problem}",
                 $"Check kube-proxy, or what replaces it, on {node}, and kube-controller-manager, which maintains the endpoints."
@@ -31,10 +31,10 @@ internal static class NetworkProbeFindings
 
     /// <param name="node">The node whose pod resolved the name of the API's Service.</param>
     /// <param name="expected">The Service's address.</param>
-    public static CheckFinding? OfName(string node, string expected, ProbeResult result) =>
+    public static Finding? OfName(string node, string expected, ProbeResult result) =>
         result.Problem is not null
             ? new(
-                FindingSeverity.Error,
+                Severity.Error,
                 node,
                 $"{result.Target} does not resolve: {result.Problem}",
                 "Check the DNS pods (`kubectl -n kube-system get pods -l k8s-app=kube-dns`), "
@@ -42,7 +42,7 @@ internal static class NetworkProbeFindings
             )
         : result.Addresses?.Contains(expected) == true ? null
         : new(
-            FindingSeverity.Error,
+            Severity.Error,
             node,
             $"{result.Target} resolves to {string.Join(", ", result.Addresses ?? [])} instead of {expected}",
             $"Check clusterDNS and clusterDomain of the kubelet on {node}."

@@ -5,13 +5,7 @@ using Cpctl.KubeClient;
 namespace Cpctl.Updates.Verification;
 
 /// <summary>Checks each node's kubelet and runtime: a pod starts, and the API server gets its logs.</summary>
-internal sealed class NodeChecks(
-    IKubernetesClient api,
-    CheckRunner runner,
-    VerificationManifests manifests,
-    string ns,
-    AgentImageFinder images
-)
+internal sealed class NodeChecks(IKubernetesClient api, CheckRunner runner, TestManifests manifests, string ns, AgentImages images)
 {
     private const string Prefix = "node-";
     private const int PodsAtOnce = 20;
@@ -24,7 +18,7 @@ internal sealed class NodeChecks(
         var ready = nodes.Where(node => PodDiagnosis.OfNode(node) is null).Select(node => node.Metadata.Name!).Index();
         var wanted = ready.Select(node => manifests.PodOn(node.Item, $"{Prefix}{node.Index}", images.On(node.Item)));
         foreach (var batch in wanted.Chunk(PodsAtOnce))
-            await Task.WhenAll(batch.Select(pod => api.CreateAsync(VerificationResourceTypes.Pods, pod, cancellationToken)));
+            await Task.WhenAll(batch.Select(pod => api.CreateAsync(TestResourceTypes.Pods, pod, cancellationToken)));
         var pods = await runner.UntilAsync(
             () => ListAsync(cancellationToken),
             seen => seen.All(pod => IsRunning(pod) || pod.Status?.Phase == "Failed"),
@@ -32,7 +26,7 @@ internal sealed class NodeChecks(
         );
         var running = pods.Where(IsRunning).Select(pod => new NodeTestPod(pod.Spec!.NodeName!, pod.Metadata.Name!, pod.Status!.PodIP!));
         Running = new([.. running.OrderBy(pod => pod.Node, StringComparer.Ordinal)]);
-        var problems = nodes.Select(PodDiagnosis.OfNode).OfType<CheckFinding>().ToList();
+        var problems = nodes.Select(PodDiagnosis.OfNode).OfType<Finding>().ToList();
         if (pods.Count > Running.Count)
         {
             // Fetch the Nodes again for the diagnosis: a stopped kubelet makes its Node NotReady only after a delay.
@@ -60,7 +54,7 @@ internal sealed class NodeChecks(
                 :
                 [
                     new(
-                        FindingSeverity.Error,
+                        Severity.Error,
                         pod.Node,
                         "the pod's log lacks what the pod has written",
                         $"Check the container runtime on {pod.Node}: `journalctl -u kubelet`."

@@ -14,18 +14,18 @@ internal sealed class NodeTestPods(IReadOnlyList<NodeTestPod> all)
     public int Count => all.Count;
 
     /// <summary>Checks the pods in batches. A failed request becomes a problem of that pod's node.</summary>
-    public async Task<CheckFindings> CheckAsync(Func<NodeTestPod, Task<IEnumerable<CheckFinding>>> check)
+    public async Task<CheckFindings> CheckAsync(Func<NodeTestPod, Task<IEnumerable<Finding>>> check)
     {
         if (all.Count == 0)
             return CheckFindings.Skipped("no node runs a test pod");
 
-        List<CheckFinding> problems = [];
+        List<Finding> problems = [];
         foreach (var batch in all.Chunk(PodsAtOnce))
             problems.AddRange((await Task.WhenAll(batch.Select(TryAsync))).SelectMany(found => found));
         var failed = problems.Select(problem => problem.About).Distinct(StringComparer.Ordinal).Count();
         return CheckFindings.Of($"{all.Count - failed} of {all.Count} nodes", [.. problems]);
 
-        async Task<CheckFinding[]> TryAsync(NodeTestPod pod)
+        async Task<Finding[]> TryAsync(NodeTestPod pod)
         {
             try
             {
@@ -35,7 +35,7 @@ internal sealed class NodeTestPods(IReadOnlyList<NodeTestPod> all)
             {
                 var remedy =
                     $"Check that every API server reaches port 10250 on {pod.Node}, and the kubelet's log: `journalctl -u kubelet`.";
-                return [new CheckFinding(FindingSeverity.Error, pod.Node, e.Message, remedy)];
+                return [new Finding(Severity.Error, pod.Node, e.Message, remedy)];
             }
         }
     }

@@ -8,7 +8,7 @@ internal static class PodDiagnosis
 {
     /// <param name="events">The Events of the pod's namespace.</param>
     /// <param name="node">Its node; null while it has none.</param>
-    public static CheckFinding Of(Pod pod, IEnumerable<KubeEvent> events, KubeNode? node = null)
+    public static Finding Of(Pod pod, IEnumerable<KubeEvent> events, KubeNode? node = null)
     {
         var warning = events
             .Where(one => one.InvolvedObject.Name == pod.Metadata.Name && one.Type == "Warning")
@@ -19,12 +19,12 @@ internal static class PodDiagnosis
         var kubelet = $"Check the kubelet on {name}: `systemctl status kubelet`, `journalctl -u kubelet`.";
         var state = pod.Status?.ContainerStatuses is [var only, ..] ? only.State : null;
         if (pod.Status?.Phase == "Failed")
-            return new(FindingSeverity.Error, name, Ended(pod.Status, state?.Terminated), kubelet);
+            return new(Severity.Error, name, Ended(pod.Status, state?.Terminated), kubelet);
 
         if (state?.Waiting is { Reason: { } reason } waiting && reason.Contains("Image", StringComparison.Ordinal))
         {
             var remedy = $"Load the image on {name} with `cpctl images load`, or make its registry reachable.";
-            return new(FindingSeverity.Error, name, $"the image of cpctl can't be used: {Describe(reason, waiting.Message)}", remedy);
+            return new(Severity.Error, name, $"the image of cpctl can't be used: {Describe(reason, waiting.Message)}", remedy);
         }
 
         if (OfNode(node) is { } unready)
@@ -33,13 +33,13 @@ internal static class PodDiagnosis
         if (warning is not null)
         {
             var remedy = $"Check the network plugin and the container runtime on {name}: `journalctl -u kubelet`.";
-            return new(FindingSeverity.Error, name, $"the pod does not start: {Describe(warning.Reason, warning.Message)}", remedy);
+            return new(Severity.Error, name, $"the pod does not start: {Describe(warning.Reason, warning.Message)}", remedy);
         }
 
         return pod.Status?.HostIP is null
-            ? new(FindingSeverity.Error, name, "the kubelet does not start the pod", kubelet)
+            ? new(Severity.Error, name, "the kubelet does not start the pod", kubelet)
             : new(
-                FindingSeverity.Error,
+                Severity.Error,
                 name,
                 $"the pod does not start in time: {state?.Waiting?.Reason ?? "no reason given"}",
                 $"{kubelet} Give a slow machine a longer --timeout."
@@ -47,30 +47,30 @@ internal static class PodDiagnosis
     }
 
     /// <summary>The problem in a Node's Ready condition; null if the node is ready.</summary>
-    public static CheckFinding? OfNode(KubeNode? node)
+    public static Finding? OfNode(KubeNode? node)
     {
         var ready = node?.Status?.Conditions.FirstOrDefault(condition => condition.Type == "Ready");
         return node is null || ready is { Status: ConditionStatus.True }
             ? null
             : new(
-                FindingSeverity.Error,
+                Severity.Error,
                 node.Metadata.Name,
                 ready is null ? "the kubelet has not reported yet" : $"the node is not Ready: {Describe(ready.Reason, ready.Message)}",
                 $"Check the machine {node.Metadata.Name} and its kubelet: `systemctl status kubelet`, `journalctl -u kubelet`."
             );
     }
 
-    private static CheckFinding NotScheduled(Pod pod, KubeEvent? warning)
+    private static Finding NotScheduled(Pod pod, KubeEvent? warning)
     {
         var refusal = pod.Status?.Conditions.FirstOrDefault(condition =>
             condition.Type == "PodScheduled" && condition.Status != ConditionStatus.True
         );
         return (refusal?.Message ?? warning?.Message) is { } message
-            ? CheckFinding.Error(
+            ? Finding.Error(
                 $"no node takes the pod: {message}",
                 "Make a node available: `kubectl describe nodes` shows taints and free resources."
             )
-            : CheckFinding.Error("the scheduler does not assign the pod to a node", "Check kube-scheduler: `cpctl status`.");
+            : Finding.Error("the scheduler does not assign the pod to a node", "Check kube-scheduler: `cpctl status`.");
     }
 
     private static string Ended(PodStatus status, TerminatedContainer? container) =>

@@ -26,9 +26,9 @@ internal sealed record RequiredRbacRule(string Group, string Resource, IReadOnly
         new("", "events", ["list"]),
         new("", "serviceaccounts", ["create"]),
         new("", "secrets", ["create"]),
-        new("", "secrets", ["get"], [VerificationManifests.Name]),
+        new("", "secrets", ["get"], [TestManifests.Name]),
         new("", "configmaps", ["create"]),
-        new("", "configmaps", ["list", "watch"], [VerificationManifests.Name]),
+        new("", "configmaps", ["list", "watch"], [TestManifests.Name]),
         new("", "services", ["create"]),
         new("", "services", ["get"], [ServiceChecks.ApiService, ServiceChecks.DnsService]),
         new("apps", "deployments", ["create"]),
@@ -53,8 +53,8 @@ internal sealed record RequiredRbacRule(string Group, string Resource, IReadOnly
                 .Select(async question =>
                 {
                     var review = await api.CreateAsync(
-                        VerificationResourceTypes.AccessReviews,
-                        VerificationResourceTypes.New(VerificationResourceTypes.AccessReviews, null, null, question),
+                        TestResourceTypes.AccessReviews,
+                        TestResourceTypes.New(TestResourceTypes.AccessReviews, null, null, question),
                         cancellationToken
                     );
                     return (Question: question["resourceAttributes"]!, Allowed: (bool?)review.Status?["allowed"] == true);
@@ -99,12 +99,12 @@ internal sealed record RequiredRbacRule(string Group, string Resource, IReadOnly
     {
         var rule = new JsonObject
         {
-            ["apiGroups"] = JsonNodeBuilder.Strings([Group]),
-            ["resources"] = JsonNodeBuilder.Strings([Resource]),
-            ["verbs"] = JsonNodeBuilder.Strings(Verbs),
+            ["apiGroups"] = JsonTree.Strings([Group]),
+            ["resources"] = JsonTree.Strings([Resource]),
+            ["verbs"] = JsonTree.Strings(Verbs),
         };
         if (Names is not null)
-            rule["resourceNames"] = JsonNodeBuilder.Strings(Names);
+            rule["resourceNames"] = JsonTree.Strings(Names);
 
         return rule;
     }

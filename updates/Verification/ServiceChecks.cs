@@ -5,7 +5,7 @@ using Cpctl.KubeClient;
 namespace Cpctl.Updates.Verification;
 
 /// <summary>Checks that test pods can reach each other, Services and DNS.</summary>
-internal sealed class ServiceChecks(IKubernetesClient api, TestPodNetworkProber probes, VerificationManifests manifests, NodeTestPods pods)
+internal sealed class ServiceChecks(IKubernetesClient api, TestPodNetworkProber probes, TestManifests manifests, NodeTestPods pods)
 {
     public const string ApiService = "kubernetes";
     public const string DnsService = "kube-dns";
@@ -33,7 +33,7 @@ internal sealed class ServiceChecks(IKubernetesClient api, TestPodNetworkProber 
             {
                 var peers = pods.PeersOf(pod);
                 var results = await probes.TryAsync(pod, NewLimit, [.. peers.Select(AddressOf)], cancellationToken);
-                return peers.Zip(results, (peer, result) => NetworkProbeFindings.OfPeer(pod.Node, peer, result)).OfType<CheckFinding>();
+                return peers.Zip(results, (peer, result) => NetworkProbeFindings.OfPeer(pod.Node, peer, result)).OfType<Finding>();
             });
 
     /// <summary>
@@ -48,14 +48,14 @@ internal sealed class ServiceChecks(IKubernetesClient api, TestPodNetworkProber 
             );
         }
 
-        var service = await api.CreateAsync(VerificationResourceTypes.Services, manifests.Service, cancellationToken);
-        var target = ProbeTarget.Of(ProbeKind.Answer, AddressOf(service), VerificationManifests.ServicePort);
+        var service = await api.CreateAsync(TestResourceTypes.Services, manifests.Service, cancellationToken);
+        var target = ProbeTarget.Of(ProbeKind.Answer, AddressOf(service), TestManifests.ServicePort);
         return await TryAsync(_ => target, NewLimit, (pod, result) => NetworkProbeFindings.OfService(pod.Node, result), cancellationToken);
     }
 
     public async Task<CheckFindings> DnsAsync(CancellationToken cancellationToken)
     {
-        if (await api.TryGetAsync(VerificationResourceTypes.Services, SystemNamespace, DnsService, cancellationToken) is null)
+        if (await api.TryGetAsync(TestResourceTypes.Services, SystemNamespace, DnsService, cancellationToken) is null)
             return CheckFindings.Skipped($"no cluster DNS: there is no Service {SystemNamespace}/{DnsService}");
 
         var expected = await ApiAddressAsync(cancellationToken);
@@ -75,7 +75,7 @@ internal sealed class ServiceChecks(IKubernetesClient api, TestPodNetworkProber 
     private async Task<bool> HasServiceNetworkAsync(CancellationToken cancellationToken)
     {
         if (
-            await api.TryGetAsync(VerificationResourceTypes.Services, SystemNamespace, DnsService, cancellationToken) is not null
+            await api.TryGetAsync(TestResourceTypes.Services, SystemNamespace, DnsService, cancellationToken) is not null
             || (await api.ListAllAsync(ResourceTypes.Pods, SystemNamespace, "k8s-app=kube-proxy", cancellationToken)).Count > 0
         )
         {
@@ -96,17 +96,15 @@ internal sealed class ServiceChecks(IKubernetesClient api, TestPodNetworkProber 
     private Task<CheckFindings> TryAsync(
         Func<NodeTestPod, ProbeTarget> target,
         TimeSpan limit,
-        Func<NodeTestPod, ProbeResult, CheckFinding?> judge,
+        Func<NodeTestPod, ProbeResult, Finding?> judge,
         CancellationToken cancellationToken
     ) =>
         pods.CheckAsync(async pod =>
-            (await probes.TryAsync(pod, limit, [target(pod)], cancellationToken))
-                .Select(result => judge(pod, result))
-                .OfType<CheckFinding>()
+            (await probes.TryAsync(pod, limit, [target(pod)], cancellationToken)).Select(result => judge(pod, result)).OfType<Finding>()
         );
 
     private async Task<string> ApiAddressAsync(CancellationToken cancellationToken) =>
-        AddressOf(await api.GetAsync(VerificationResourceTypes.Services, "default", ApiService, cancellationToken));
+        AddressOf(await api.GetAsync(TestResourceTypes.Services, "default", ApiService, cancellationToken));
 
     private static ProbeTarget AddressOf(NodeTestPod pod) => ProbeTarget.Of(ProbeKind.Answer, pod.Ip, TestPodProgram.Port);
 

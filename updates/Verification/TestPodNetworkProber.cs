@@ -31,7 +31,7 @@ internal sealed class TestPodNetworkProber(PodExec exec, string run, TimeProvide
         using var limited = new TimeoutToken(limit + Grace, time, cancellationToken);
         try
         {
-            var outcome = await exec(run, from.Name, VerificationManifests.Name, command, output, limited.Token);
+            var outcome = await exec(run, from.Name, TestManifests.Name, command, output, limited.Token);
             return outcome.Succeeded
                 ? Parse(output.ToArray(), targets.Count)
                 : throw new KubernetesTransportException($"{outcome.Message} {outcome.Error}".Trim(), null);

@@ -23,7 +23,7 @@ internal sealed record VerificationObject : IKubeObject
 }
 
 /// <summary>The resource types that a verification creates and for which cpctl has no dedicated C# type.</summary>
-internal static class VerificationResourceTypes
+internal static class TestResourceTypes
 {
     public static ResourceType<VerificationObject> Pods { get; } = Type("", "v1", "Pod", "pods");
 

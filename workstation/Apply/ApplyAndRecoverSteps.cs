@@ -21,12 +21,12 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
     public ApplyAndRecoverSteps(ClusterFile file, SshOptions ssh, bool isDryRun, TimeProvider time, IHostProgress progress)
     {
         (_file, _isDryRun, _time) = (file, isDryRun, time);
-        Fleet = new RemoteHostGroup(file.Hosts.Hosts, ssh, time, progress);
+        Fleet = new Fleet(file.Hosts.Hosts, ssh, time, progress);
         Uploads = new HostUploadFiles(file.Hosts.Cpctl is { } cpctl ? file.Beside(cpctl) : null);
         Setup = new HostSetup(file, Uploads, isDryRun, Warn);
     }
 
-    public RemoteHostGroup Fleet { get; }
+    public Fleet Fleet { get; }
 
     public HostUploadFiles Uploads { get; }
 
@@ -65,8 +65,8 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
 
     private bool HasChanged => !_isDryRun && (Changes.Count > 0 || Fleet.Hosts.Any(host => host.Changes.Count > 0));
 
-    private IEnumerable<CaPublicKeyPin> KnownPins =>
-        CaPublicKeyPin.ParseOrNull(GivenPin) is { } pin ? [pin] : KubeconfigFile.PinsOf(_file.Kubeconfig);
+    private IEnumerable<AuthorityPin> KnownPins =>
+        AuthorityPin.ParseOrNull(GivenPin) is { } pin ? [pin] : KubeconfigFile.PinsOf(_file.Kubeconfig);
 
     /// <summary>Connects to the hosts, checks that they can form one cluster, and installs this cpctl on the control-plane nodes.</summary>
     public async Task OpenAsync(CancellationToken cancellationToken)
@@ -76,21 +76,20 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
 
         // Allow a changed API endpoint only if the nodes have a CA that the workstation knows. Otherwise they may be another cluster.
         var movesEndpoint =
-            FollowsFile
-            && ControlPlaneNodes.SelectMany(host => host.Facts!.Authorities).Select(CaPublicKeyPin.Of).Intersect(KnownPins).Any();
-        if (HostCompatibilityChecker.Objection(Fleet.Hosts, _file.Spec, movesEndpoint) is { } objection)
+            FollowsFile && ControlPlaneNodes.SelectMany(host => host.Facts!.Authorities).Select(AuthorityPin.Of).Intersect(KnownPins).Any();
+        if (HostCompatibility.Objection(Fleet.Hosts, _file.Spec, movesEndpoint) is { } objection)
             throw objection;
         HostCATrustRules.VerifyPromotions(Fleet.Hosts, KnownPins);
         foreach (var host in Fleet.Working)
         {
             host.Variables = HostProxyResolver.Variables(host, _file.Hosts.Proxy, _file.Spec);
-            if (HostCompatibilityChecker.Unfit(host) is { } unfit)
+            if (HostCompatibility.Unfit(host) is { } unfit)
                 host.Fail(unfit);
-            if (FollowsFile && HostCompatibilityChecker.AddressWarning(host) is { } warning)
+            if (FollowsFile && HostCompatibility.AddressWarning(host) is { } warning)
                 Warn(host, warning);
         }
 
-        await RemoteHostGroup.EachAsync(ControlPlaneNodes, host => Setup.InstallCpctlAsync(host, cancellationToken), cancellationToken);
+        await Fleet.EachAsync(ControlPlaneNodes, host => Setup.InstallCpctlAsync(host, cancellationToken), cancellationToken);
     }
 
     /// <summary>Checks the hosts, then sets up those that pass. For a new cluster, a control-plane host must pass first.</summary>
@@ -98,11 +97,11 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
     public async Task PrepareAsync(IEnumerable<RemoteHost> hosts, string? configuration, CancellationToken cancellationToken)
     {
         var fresh = hosts.Where(_prepared.Add).ToList();
-        await RemoteHostGroup.EachAsync(fresh, host => Setup.CheckAsync(host, For(host), cancellationToken), cancellationToken);
+        await Fleet.EachAsync(fresh, host => Setup.CheckAsync(host, For(host), cancellationToken), cancellationToken);
         var isUseful = configuration is null || Fleet.Working.Any(host => host.IsControlPlane);
         var passed = fresh.Where(host => isUseful && host.Failure is null);
-        await RemoteHostGroup.EachAsync(passed, host => Setup.PrepareAsync(host, For(host), cancellationToken), cancellationToken);
-        await RemoteHostGroup.EachAsync(fresh, host => Setup.CleanUpAsync(host, cancellationToken), cancellationToken);
+        await Fleet.EachAsync(passed, host => Setup.PrepareAsync(host, For(host), cancellationToken), cancellationToken);
+        await Fleet.EachAsync(fresh, host => Setup.CleanUpAsync(host, cancellationToken), cancellationToken);
 
         string? For(RemoteHost host) => host.IsControlPlane ? configuration : null;
     }
@@ -127,9 +126,9 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
     /// <param name="found">The cluster's state.</param>
     /// <param name="mayRemove">Whether a member that the file does not list may be removed.</param>
     public async Task RunAsync(
-        ApiAccessHost apiHost,
-        WorkstationClusterResponse found,
-        Func<ClusterNodeSummary, bool> mayRemove,
+        KubectlHost apiHost,
+        ClusterResponse found,
+        Func<NodeInfo, bool> mayRemove,
         CancellationToken cancellationToken
     )
     {
@@ -138,7 +137,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
         var plan = NodeMembershipPlan.Of(Fleet.Hosts, found.Members, mayRemove);
         foreach (var (host, why) in plan.Blocked)
             host.Fail(why);
-        await RemoteHostGroup.EachAsync(
+        await Fleet.EachAsync(
             Fleet.Working.Where(host => host.IsNode),
             host => Setup.InstallCpctlAsync(host, cancellationToken),
             cancellationToken
@@ -239,7 +238,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
 
     internal static string RoleOf(RemoteHost host) => host.IsControlPlane ? NodeRoles.ControlPlane : NodeRoles.Worker;
 
-    private async Task StoreKubeconfigAsync(ApiAccessHost apiHost, CancellationToken cancellationToken)
+    private async Task StoreKubeconfigAsync(KubectlHost apiHost, CancellationToken cancellationToken)
     {
         var (received, trusted) = (await apiHost.KubeconfigAsync(cancellationToken), HostCATrustRules.Authorities(Fleet.Hosts, KnownPins));
         var server = await KubeconfigFile.ChooseServerAsync(_file.Kubeconfig, received, [.. ControlPlaneNodes], Say, cancellationToken);
@@ -248,12 +247,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
         void Say(string text) => Warn(apiHost.Host, text);
     }
 
-    private async Task VerifyAsync(
-        ApiAccessHost apiHost,
-        WorkstationClusterResponse answer,
-        bool hasPruned,
-        CancellationToken cancellationToken
-    )
+    private async Task VerifyAsync(KubectlHost apiHost, ClusterResponse answer, bool hasPruned, CancellationToken cancellationToken)
     {
         Notes.AddRange(answer.Members.Select(member => member.AddressProblem()).OfType<string>());
         if (answer.HasNoNetworkPlugin && !_file.HasManifests)

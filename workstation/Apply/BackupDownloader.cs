@@ -63,7 +63,7 @@ internal sealed class BackupDownloader(string folder, TimeProvider time)
         if (RecordOf(path) is not null && await IsIntactAsync(path, newest, cancellationToken))
             return $"The newest backup is on this machine: {path}";
 
-        LocalSecretFileWriter.CreateFolder(folder);
+        LocalFiles.CreateFolder(folder);
         var reasons = new List<string>();
         foreach (var node in nodes)
         {
@@ -109,7 +109,7 @@ internal sealed class BackupDownloader(string folder, TimeProvider time)
 
     private static async Task ReceiveAsync(RemoteHost node, string remote, string local, CancellationToken cancellationToken)
     {
-        await using var stream = LocalSecretFileWriter.Create(local);
+        await using var stream = LocalFiles.Create(local);
         var script = new RemoteScript("base64 -w 65536 -- \"$1\"", remote)
         {
             // Skip a line that is not valid base64, because a dropped connection can truncate the last line.

@@ -44,7 +44,7 @@ public sealed class ClusterApply(ClusterFile file, SshOptions ssh, TimeProvider 
             }
 
             var request = run.Request(file.Objects, isDryRun: true);
-            var (apiHost, found) = await ApiAccessHost.FindAsync(run.ControlPlaneNodes, request, time, cancellationToken);
+            var (apiHost, found) = await KubectlHost.FindAsync(run.ControlPlaneNodes, request, time, cancellationToken);
             apiHost.Fleet = IsDryRun ? null : run.Fleet;
             var spec = new ClusterSpecApplier(file, run, apiHost, IsDryRun, RolloutLimit, time);
             run.FollowRollout = spec.FollowAsync;
@@ -104,14 +104,10 @@ public sealed class ClusterApply(ClusterFile file, SshOptions ssh, TimeProvider 
         if (first is { Failure: null } && !IsDryRun)
         {
             if (key is not null && !File.Exists(file.RecoveryKey))
-                LocalSecretFileWriter.Write(file.RecoveryKey, key.ToKeyFile(time.GetUtcNow()));
+                LocalFiles.Write(file.RecoveryKey, key.ToKeyFile(time.GetUtcNow()));
             if (key is not null)
                 run.Notes.Add($"Backups are encrypted to {file.RecoveryKey}. Keep a copy elsewhere: without it, nobody can open them.");
-            await RemoteHostGroup.EachAsync(
-                [first],
-                host => BootstrapAsync(run, host, configuration, cancellationToken),
-                cancellationToken
-            );
+            await Fleet.EachAsync([first], host => BootstrapAsync(run, host, configuration, cancellationToken), cancellationToken);
         }
 
         if (first is not { Failure: null })
@@ -145,7 +141,7 @@ public sealed class ClusterApply(ClusterFile file, SshOptions ssh, TimeProvider 
         host.Rest($"node {host.Name}");
     }
 
-    private async Task FetchBackupAsync(ApplyAndRecoverSteps run, ApiAccessHost apiHost, CancellationToken cancellationToken)
+    private async Task FetchBackupAsync(ApplyAndRecoverSteps run, KubectlHost apiHost, CancellationToken cancellationToken)
     {
         var note = await new BackupDownloader(file.BackupFolder, time).RunAsync(
             async token => (apiHost.LastAnswer is { Backup.File: not null } last ? last : await apiHost.StateAsync(token)).Backup,

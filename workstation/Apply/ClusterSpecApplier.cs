@@ -17,7 +17,7 @@ namespace Cpctl.Workstation.Apply;
 internal sealed class ClusterSpecApplier(
     ClusterFile file,
     ApplyAndRecoverSteps run,
-    ApiAccessHost apiHost,
+    KubectlHost apiHost,
     bool isDryRun,
     TimeSpan? limit,
     TimeProvider time
@@ -41,7 +41,7 @@ internal sealed class ClusterSpecApplier(
     private bool _hasWaited;
 
     /// <summary>Reports a complete rollout as Pending until every node that got a new kubelet binary runs it. Pure.</summary>
-    public static RolloutReport WithKubelets(RolloutReport complete, IEnumerable<ClusterNodeSummary> staged, string version) =>
+    public static RolloutReport WithKubelets(RolloutReport complete, IEnumerable<NodeInfo> staged, string version) =>
         staged.FirstOrDefault(member => member.Kubelet is not null && !EffectiveSpec.IsSame(member.Kubelet, version)) is { } behind
             ? new(complete.LatestRevision, RolloutPhase.Pending, $"{behind.Name} does not run kubelet {version}", Paused: false, [])
             : complete;
@@ -53,9 +53,9 @@ internal sealed class ClusterSpecApplier(
     public static RolloutReport? WithTrial(RolloutReport complete, UpgradeTrialStatus? trial, string version) =>
         (trial?.Version == version ? trial.Phase : null) switch
         {
-            UpgradeTrialPhases.Running => complete,
-            UpgradeTrialPhases.RollingOut or UpgradeTrialPhases.Undoing => Reported(complete, RolloutPhase.Pending, trial),
-            UpgradeTrialPhases.Undone => Reported(complete, RolloutPhase.Failed, trial),
+            TrialPhases.Running => complete,
+            TrialPhases.RollingOut or TrialPhases.Undoing => Reported(complete, RolloutPhase.Pending, trial),
+            TrialPhases.Undone => Reported(complete, RolloutPhase.Failed, trial),
             _ => null,
         };
 
@@ -69,18 +69,18 @@ internal sealed class ClusterSpecApplier(
     /// Whether the API endpoint must first move to the node's own address, so that the operator can drop a virtual IP that the file no
     /// longer has. This is automatic only with one node: with more, clients may depend on the virtual IP. Pure.
     /// </summary>
-    public static bool LeavesVirtualAddress(WorkstationClusterResponse found, ControlPlaneSpec spec) =>
+    public static bool LeavesVirtualAddress(ClusterResponse found, ControlPlaneSpec spec) =>
         found is { Members.Count: 1, VirtualEndpoint: { } address } && !spec.VirtualAddresses.Contains(address, StringComparer.Ordinal);
 
     /// <param name="found">The cluster's answer to a dry run of applying the file's objects.</param>
     /// <returns>The cluster's state afterwards.</returns>
-    public async Task<WorkstationClusterResponse> ApplyAsync(WorkstationClusterResponse found, CancellationToken cancellationToken)
+    public async Task<ClusterResponse> ApplyAsync(ClusterResponse found, CancellationToken cancellationToken)
     {
         var endpoint = found.Endpoint;
-        var wanted = endpoint is null ? null : HostCompatibilityChecker.Endpoint(run.Fleet.Hosts, file.Spec);
+        var wanted = endpoint is null ? null : HostCompatibility.Endpoint(run.Fleet.Hosts, file.Spec);
         if (wanted is not null && wanted != endpoint && LeavesVirtualAddress(found, file.Spec))
         {
-            endpoint = new NodeNameAndAddress("", found.Members[0].Ip).Endpoint(ComponentPorts.ApiServer);
+            endpoint = new NodeNaming("", found.Members[0].Ip).Endpoint(ComponentPorts.ApiServer);
             await MoveAsync(endpoint, cancellationToken);
             found = await apiHost.AskAsync(run.Request(isDryRun ? null : file.Objects, isDryRun: true), cancellationToken);
             if (isDryRun)
@@ -91,14 +91,13 @@ internal sealed class ClusterSpecApplier(
             run.Notes.Add($"No setting or pool is applied while the cluster refuses changes: {string.Join(' ', found.Refusals)}");
 
         // Open firewalls first, because a rollout or a promotion may need further ports.
-        await RemoteHostGroup.EachAsync(run.Fleet.Working, host => run.Setup.OpenFirewallAsync(host, cancellationToken), cancellationToken);
+        await Fleet.EachAsync(run.Fleet.Working, host => run.Setup.OpenFirewallAsync(host, cancellationToken), cancellationToken);
 
         // Set the proxy before a rollout pulls images. That restarts the container runtime, so change one node at a time.
         foreach (var node in run.Fleet.Working.Where(host => host.IsNode).ToList())
-            await RemoteHostGroup.EachAsync([node], host => run.Setup.SetProxyAsync(host, cancellationToken), cancellationToken);
+            await Fleet.EachAsync([node], host => run.Setup.SetProxyAsync(host, cancellationToken), cancellationToken);
         var version = VersionOf(file.Spec, found.Version);
-        var undone =
-            found.Trial is { Phase: UpgradeTrialPhases.Undoing or UpgradeTrialPhases.Undone } last && last.Version == version ? last : null;
+        var undone = found.Trial is { Phase: TrialPhases.Undoing or TrialPhases.Undone } last && last.Version == version ? last : null;
         if (undone is { Rejected: true })
         {
             run.Notes.Add(
@@ -142,7 +141,7 @@ internal sealed class ClusterSpecApplier(
         }
 
         var state = _hasWaited ? await apiHost.StateAsync(cancellationToken) : apiHost.LastAnswer!;
-        if (state.Trial is { Phase: UpgradeTrialPhases.Running })
+        if (state.Trial is { Phase: TrialPhases.Running })
         {
             run.Notes.Add($"The upgrade is on trial: {UpgradeStatusFormatter.OfTrial(state.Trial)}.");
             run.Notes.Add("Kubelets follow after the commit. If hosts have joined during the trial, run this command again for theirs.");
@@ -154,10 +153,7 @@ internal sealed class ClusterSpecApplier(
         var behind = state.Members.Where(member =>
             member is { HasKubeletSource: false, Kubelet: not null } && !EffectiveSpec.IsSame(member.Kubelet, state.Version)
         );
-        if (
-            state.Version is not null
-            && NameListFormatter.Of(behind.Select(member => $"{member.Name} ({member.Kubelet})")) is { Length: > 0 } names
-        )
+        if (state.Version is not null && NameList.Of(behind.Select(member => $"{member.Name} ({member.Kubelet})")) is { Length: > 0 } names)
         {
             run.Notes.Add(
                 $"These kubelets are not {state.Version}: {names}. This command upgrades only {StagedKubelet.Installed} of the file's "
@@ -173,7 +169,7 @@ internal sealed class ClusterSpecApplier(
             Reason = $"the trial of {UpgradeStatusFormatter.OfTrial(trial)}",
         };
 
-    private static WorkstationClusterResponse RequireAccepted(WorkstationClusterResponse answer) =>
+    private static ClusterResponse RequireAccepted(ClusterResponse answer) =>
         !answer.IsRefused
             ? answer
             : throw new CpctlException(
@@ -198,15 +194,15 @@ internal sealed class ClusterSpecApplier(
         return isStale ? tried with { Phase = RolloutPhase.Pending } : tried;
     }
 
-    private Task StageAsync(WorkstationClusterResponse found, string version, CancellationToken cancellationToken)
+    private Task StageAsync(ClusterResponse found, string version, CancellationToken cancellationToken)
     {
-        var staging = new UpgradeArtifactUploader(run.Setup, version, time.GetUtcNow(), isDryRun, run.Warn);
+        var staging = new UpgradeStaging(run.Setup, version, time.GetUtcNow(), isDryRun, run.Warn);
         var hasSource = found.Members.ToDictionary(
             member => member.Name,
             member => member.HasKubeletSource || file.Spec.Kubelet?.Source is not null,
             StringComparer.Ordinal
         );
-        return RemoteHostGroup.EachAsync(
+        return Fleet.EachAsync(
             run.Fleet.Working.Where(host => host.IsNode && hasSource.ContainsKey(host.Name!)),
             host => staging.RunAsync(host, hasSource[host.Name!], cancellationToken),
             cancellationToken

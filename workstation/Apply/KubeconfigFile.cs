@@ -20,7 +20,7 @@ internal static class KubeconfigFile
     /// <param name="received">The node's admin.conf.</param>
     /// <param name="nodes">The control-plane nodes.</param>
     /// <returns>Null if the node's file names no server.</returns>
-    public static async Task<KubeconfigServerAddress?> ChooseServerAsync(
+    public static async Task<KubeconfigServer?> ChooseServerAsync(
         string path,
         string received,
         IReadOnlyList<RemoteHost> nodes,
@@ -31,8 +31,8 @@ internal static class KubeconfigFile
         if (ServerOf(received) is not { } endpoint)
             return null;
         var authorities = nodes.SelectMany(node => node.Facts!.Authorities).ToList();
-        var (server, answers) = await KubeconfigServerAddress.ChooseAsync(
-            new KubeconfigServerAddress(endpoint.Url),
+        var (server, answers) = await KubeconfigServer.ChooseAsync(
+            new KubeconfigServer(endpoint.Url),
             File.Exists(path) ? ServerOf(await File.ReadAllTextAsync(path, cancellationToken)) : null,
             nodes.Select(node => node.Entry.Address).Concat(nodes.Select(node => node.Ip!)),
             one => one.AnswersAsync(authorities, cancellationToken)
@@ -53,14 +53,11 @@ internal static class KubeconfigFile
     }
 
     /// <summary>The server of a kubeconfig's first cluster; null if it has none.</summary>
-    public static KubeconfigServerAddress? ServerOf(string text)
+    public static KubeconfigServer? ServerOf(string text)
     {
         if (Cluster(text) is not { } cluster || cluster["server"]?.ToString() is not { } url)
             return null;
-        var server = new KubeconfigServerAddress(url, cluster["tls-server-name"]?.ToString())
-        {
-            IsProxied = cluster["proxy-url"] is not null,
-        };
+        var server = new KubeconfigServer(url, cluster["tls-server-name"]?.ToString()) { IsProxied = cluster["proxy-url"] is not null };
         return server with { IsEdited = server.IsProxied || !text.Contains(server.Mark, StringComparison.Ordinal) };
     }
 
@@ -73,16 +70,16 @@ internal static class KubeconfigFile
     public static IEnumerable<string> Store(
         string path,
         string received,
-        IReadOnlySet<CaPublicKeyPin> trusted,
+        IReadOnlySet<AuthorityPin> trusted,
         DateTimeOffset now,
         Action<string> warn,
-        KubeconfigServerAddress? server = null
+        KubeconfigServer? server = null
     )
     {
-        (string Text, CaPublicKeyPin Pin) rebuilt;
+        (string Text, AuthorityPin Pin) rebuilt;
         try
         {
-            rebuilt = CopiedCredentialValidator.RebuildKubeconfig(received, trusted, server?.Url, server?.TlsName);
+            rebuilt = RemoteCredentialCheck.RebuildKubeconfig(received, trusted, server?.Url, server?.TlsName);
         }
         catch (InvalidDataException e)
         {
@@ -96,7 +93,7 @@ internal static class KubeconfigFile
             var (stored, wanted) = (Cluster(File.ReadAllText(path)), Cluster(rebuilt.Text));
             if (Array.TrueForAll(OwnFields, field => JsonNode.DeepEquals(stored?[field], wanted?[field])))
                 return notes;
-            var (old, pins) = ($"{path}.{CompactTimeFormatter.Seconds(now)}", PinsOf(path));
+            var (old, pins) = ($"{path}.{CompactTime.Seconds(now)}", PinsOf(path));
             File.Move(path, old);
             notes.Add($"The earlier kubeconfig has another address or authority, and is now {old}.");
             if (pins is [var before, ..] && before != rebuilt.Pin)
@@ -108,26 +105,24 @@ internal static class KubeconfigFile
             }
         }
 
-        LocalSecretFileWriter.Write(path, rebuilt.Text + (server is { IsEdited: false } ? server.Mark : ""));
+        LocalFiles.Write(path, rebuilt.Text + (server is { IsEdited: false } ? server.Mark : ""));
         return [.. notes, $"The administrator's kubeconfig is {path}."];
     }
 
     /// <summary>The public key hash of the cluster CA in a kubeconfig; null if the file does not exist.</summary>
     public static string? AuthorityOf(string path) =>
         File.Exists(path) && ClusterConnectionConfig.FromKubeconfig(path).AuthorityPem is { } pem
-            ? CaPublicKeyPin.Of(CaBundleParser.Read(pem)[0]).Value
+            ? AuthorityPin.Of(AuthorityBundle.Read(pem)[0]).Value
             : null;
 
     /// <summary>The public key hashes of all CAs in a kubeconfig; empty if the file is missing or unusable.</summary>
-    public static IReadOnlyList<CaPublicKeyPin> PinsOf(string path)
+    public static IReadOnlyList<AuthorityPin> PinsOf(string path)
     {
         try
         {
             return
             [
-                .. CopiedCredentialValidator
-                    .Authorities(ClusterConnectionConfig.FromKubeconfig(path).AuthorityPem)
-                    .Select(CaPublicKeyPin.Of),
+                .. RemoteCredentialCheck.Authorities(ClusterConnectionConfig.FromKubeconfig(path).AuthorityPem).Select(AuthorityPin.Of),
             ];
         }
         catch (CpctlException)
@@ -140,7 +135,7 @@ internal static class KubeconfigFile
     {
         try
         {
-            var clusters = (YamlJsonConverter.Read(text) as JsonObject)?["clusters"] as JsonArray;
+            var clusters = (Yaml.Read(text) as JsonObject)?["clusters"] as JsonArray;
             return (clusters?.FirstOrDefault() as JsonObject)?["cluster"] as JsonObject;
         }
         catch (YamlFormatException)

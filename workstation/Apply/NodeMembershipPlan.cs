@@ -10,22 +10,22 @@ namespace Cpctl.Workstation.Apply;
 /// <param name="Blocked">Hosts that can't be brought into the cluster, and why.</param>
 /// <param name="Unlisted">Nodes of the cluster that match no host in the file.</param>
 internal sealed record NodeMembershipPlan(
-    IReadOnlyList<(RemoteHost Host, IReadOnlyList<ClusterNodeSummary> Replaces)> Joins,
+    IReadOnlyList<(RemoteHost Host, IReadOnlyList<NodeInfo> Replaces)> Joins,
     IReadOnlyList<(RemoteHost Host, CpctlException Why)> Blocked,
-    IReadOnlyList<ClusterNodeSummary> Unlisted
+    IReadOnlyList<NodeInfo> Unlisted
 )
 {
     /// <summary>Nodes not in the cluster file that are removed before hosts join: they occupy a name or block a new etcd member.</summary>
-    public IReadOnlyList<ClusterNodeSummary> RemovedFirst { get; private init; } = [];
+    public IReadOnlyList<NodeInfo> RemovedFirst { get; private init; } = [];
 
     /// <summary>Working nodes missing from the cluster file. They are removed after their replacements have joined.</summary>
-    public IReadOnlyList<ClusterNodeSummary> RemovedLast { get; private init; } = [];
+    public IReadOnlyList<NodeInfo> RemovedLast { get; private init; } = [];
 
     /// <summary>
     /// Gives each wiped host the node name and address that it had before. They may differ from today's defaults, because an earlier cpctl
     /// named a node after the first label of the host name, and always took the address of the default route.
     /// </summary>
-    public static void RecognizeWiped(IReadOnlyList<RemoteHost> hosts, IEnumerable<NodeNameAndAddress> members)
+    public static void RecognizeWiped(IReadOnlyList<RemoteHost> hosts, IEnumerable<NodeNaming> members)
     {
         var lost = members.ExceptBy(hosts.Select(host => host.Facts?.Node?.Name), member => member.Name).ToList();
         foreach (var host in hosts.Where(host => host.Facts is { Node: null }))
@@ -41,11 +41,7 @@ internal sealed record NodeMembershipPlan(
         host.Facts is { Node: null } facts && (host.Name?.Split('.').Length > 1 || facts["addresses"]?.Trim().Split(' ').Length > 1);
 
     /// <param name="mayRemove">Whether the user has allowed the removal of an unlisted member.</param>
-    public static NodeMembershipPlan Of(
-        IReadOnlyList<RemoteHost> hosts,
-        IReadOnlyList<ClusterNodeSummary> members,
-        Func<ClusterNodeSummary, bool> mayRemove
-    )
+    public static NodeMembershipPlan Of(IReadOnlyList<RemoteHost> hosts, IReadOnlyList<NodeInfo> members, Func<NodeInfo, bool> mayRemove)
     {
         var unlisted = members.Where(member => !hosts.Any(host => Is(host, member))).ToList();
 
@@ -77,7 +73,7 @@ internal sealed record NodeMembershipPlan(
     /// <summary>
     /// Whether a host is the given node. A fresh machine is not matched by name alone: a running node may have the same host name.
     /// </summary>
-    private static bool Is(RemoteHost host, ClusterNodeSummary member) =>
+    private static bool Is(RemoteHost host, NodeInfo member) =>
         host.Facts switch
         {
             null => member.Name == host.Name || member.Ip == host.Ip,
@@ -89,14 +85,14 @@ internal sealed record NodeMembershipPlan(
     /// Finds the nodes that a wiped host replaces. A host that is listed as a worker never replaces a healthy control-plane node, even if
     /// it reports that node's address.
     /// </summary>
-    private static IReadOnlyList<ClusterNodeSummary> Wiped(RemoteHost host, IReadOnlyList<ClusterNodeSummary> members) =>
+    private static IReadOnlyList<NodeInfo> Wiped(RemoteHost host, IReadOnlyList<NodeInfo> members) =>
         [
             .. members.Where(member =>
                 host.Facts!.IsBare && Is(host, member) && (host.IsControlPlane || member is not { IsControlPlane: true, IsHealthy: true })
             ),
         ];
 
-    private static CpctlException? Objection(RemoteHost host, List<ClusterNodeSummary> staying)
+    private static CpctlException? Objection(RemoteHost host, List<NodeInfo> staying)
     {
         var namesake = staying.Find(member => member.Name == host.Name);
         if (host.IsNode)

@@ -4,22 +4,18 @@ using Cpctl.Workstation.OnNode;
 namespace Cpctl.Workstation.Apply;
 
 /// <summary>Joins, promotes, demotes and removes nodes, as <see cref="NodeMembershipPlan"/> has planned it.</summary>
-internal sealed class NodeMembershipPlanApplier(ApplyAndRecoverSteps steps, ApiAccessHost apiHost, bool isDryRun, TimeProvider time)
+internal sealed class NodeMembershipPlanApplier(ApplyAndRecoverSteps steps, KubectlHost apiHost, bool isDryRun, TimeProvider time)
 {
     /// <param name="following">The nodes whose role may be changed to match the cluster file.</param>
     /// <returns>The nodes that were removed because the cluster file does not list them.</returns>
-    public async Task<List<ClusterNodeSummary>> RunAsync(
-        NodeMembershipPlan plan,
-        List<ClusterNodeSummary> following,
-        CancellationToken cancellationToken
-    )
+    public async Task<List<NodeInfo>> RunAsync(NodeMembershipPlan plan, List<NodeInfo> following, CancellationToken cancellationToken)
     {
         var joins = plan.Joins.Where(join => join.Host.Failure is null).ToList();
         foreach (var member in plan.RemovedFirst)
             await PruneAsync(member, cancellationToken);
         foreach (var (host, member) in joins.SelectMany(join => join.Replaces.Select(member => (join.Host, member))))
-            await RemoteHostGroup.EachAsync([host], _ => RemoveAsync(member, cancellationToken), cancellationToken);
-        await RemoteHostGroup.EachAsync(
+            await Fleet.EachAsync([host], _ => RemoveAsync(member, cancellationToken), cancellationToken);
+        await Fleet.EachAsync(
             joins.Select(join => join.Host).Where(host => host.Failure is null),
             host => JoinAsync(host, cancellationToken),
             cancellationToken
@@ -31,7 +27,7 @@ internal sealed class NodeMembershipPlanApplier(ApplyAndRecoverSteps steps, ApiA
             var role = ApplyAndRecoverSteps.RoleOf(host);
             var isSafe = !host.IsControlPlane || steps.Fleet.Hosts.All(other => other.Failure is null);
             if (isSafe && following.Exists(member => member.Name == host.Name))
-                await RemoteHostGroup.EachAsync([host], _ => ChangeRoleAsync(host, cancellationToken), cancellationToken);
+                await Fleet.EachAsync([host], _ => ChangeRoleAsync(host, cancellationToken), cancellationToken);
             else
                 steps.Warn(host, $"the node is a {role} node, unlike in the file, and stays one: see `cpctl node promote` and `demote`");
         }
@@ -60,14 +56,14 @@ internal sealed class NodeMembershipPlanApplier(ApplyAndRecoverSteps steps, ApiA
         host.Changes.Add(verb);
     }
 
-    private async Task PruneAsync(ClusterNodeSummary member, CancellationToken cancellationToken)
+    private async Task PruneAsync(NodeInfo member, CancellationToken cancellationToken)
     {
         if (steps.Drains && !isDryRun)
             await apiHost.DrainAsync(member, cancellationToken);
         await RemoveAsync(member, cancellationToken);
     }
 
-    private async Task RemoveAsync(ClusterNodeSummary member, CancellationToken cancellationToken)
+    private async Task RemoveAsync(NodeInfo member, CancellationToken cancellationToken)
     {
         if (!isDryRun)
             await apiHost.RemoveAsync(member, cancellationToken);

@@ -50,9 +50,9 @@ public sealed class ClusterFile
     /// <exception cref="CpctlException">The file is invalid (exit code 2). The message lists every problem.</exception>
     public static async Task<ClusterFile> ReadAsync(string path, CancellationToken cancellationToken)
     {
-        if (path == ClusterConfigFileLoader.StandardInput)
+        if (path == ConfigFile.StandardInput)
             throw Lacks(path, "name", "Give a file: the kubeconfig and the recovery key are written beside it.");
-        var changes = await ClusterConfigFileLoader.ReadChangesAsync(path, cancellationToken);
+        var changes = await ConfigFile.ReadChangesAsync(path, cancellationToken);
         if (changes.Hosts is null || changes.Cluster is null)
         {
             throw changes.Hosts is null
@@ -60,7 +60,7 @@ public sealed class ClusterFile
                 : Lacks(path, "ControlPlane", "Add it; `cpctl config init -` prints one.");
         }
 
-        var spec = (await ClusterConfigFileLoader.ReadAsync(path, cancellationToken)).Spec;
+        var spec = (await ConfigFile.ReadAsync(path, cancellationToken)).Spec;
         var hosts = HostsFile.Parse(changes.Hosts);
         var file = new ClusterFile(path, changes, spec, hosts);
         ConfigProblem[] problems =
@@ -71,7 +71,7 @@ public sealed class ClusterFile
         ];
         return problems.Length == 0
             ? file
-            : throw ClusterConfigFileLoader.Bad(path, [.. problems.Select(problem => problem with { Path = $"Hosts {problem.Path}" })]);
+            : throw ConfigFile.Bad(path, [.. problems.Select(problem => problem with { Path = $"Hosts {problem.Path}" })]);
     }
 
     /// <summary>
@@ -102,7 +102,7 @@ public sealed class ClusterFile
         spec.Remove("manifests");
         if (recipient is not null)
             spec["backup"] = StarterConfigGenerator.Backup([recipient]);
-        return YamlJsonConverter.Write(ClusterConfigReader.Document(spec));
+        return Yaml.Write(ClusterConfigReader.Document(spec));
     }
 
     private static string Documents(KubectlManifestFile changes, IReadOnlyList<ConfigMap> manifests)
@@ -128,7 +128,7 @@ public sealed class ClusterFile
             .. changes.ConfigMaps,
             .. manifests.Select(map => JsonSerializer.SerializeToNode(map, ApiJson.Default.ConfigMap)),
         ];
-        return string.Join("---\n", objects.Select(YamlJsonConverter.Write));
+        return string.Join("---\n", objects.Select(Yaml.Write));
     }
 
     private static CpctlException Lacks(string path, string what, string remedy) =>

@@ -29,7 +29,7 @@ public sealed class HostsFile
 
     /// <exception cref="CpctlException">The file is missing or invalid, or has no Hosts (exit code 2).</exception>
     public static async Task<HostsFile> ReadAsync(string path, CancellationToken cancellationToken) =>
-        (await ClusterConfigFileLoader.ReadChangesAsync(path, cancellationToken)).Hosts is { } hosts
+        (await ConfigFile.ReadChangesAsync(path, cancellationToken)).Hosts is { } hosts
             ? new HostsFile(path, Parse(hosts))
             : throw new CpctlException(
                 ExitCode.BadInput,

@@ -25,7 +25,7 @@ internal static class HostsSpecValidator
             );
         }
 
-        foreach (var check in (spec.Ignore ?? []).Except(PreflightCheckCatalog.All.Select(known => known.Name), StringComparer.Ordinal))
+        foreach (var check in (spec.Ignore ?? []).Except(PreflightCatalog.All.Select(known => known.Name), StringComparer.Ordinal))
         {
             yield return new(
                 "spec.ignore",
@@ -57,7 +57,7 @@ internal static class HostsSpecValidator
             yield return ("", problem);
         if (earlier.Any(other => string.Equals(other.Target.ToString(), host.Target.ToString(), StringComparison.OrdinalIgnoreCase)))
             yield return (".address", $"{host.Target} is listed twice");
-        if (host.Name is { } name && !NodeNameRules.IsValid(name))
+        if (host.Name is { } name && !NodeName.IsValid(name))
             yield return (".name", "a node's name has at most 63 lower-case letters, digits, dashes and dots");
         if (
             host.NodeIP?.Split(',') is { } addresses

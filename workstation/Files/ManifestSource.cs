@@ -101,8 +101,8 @@ internal sealed record ManifestSource(
         var objects = ManifestParser.Read($"chart {Chart}", text);
         foreach (var obj in objects)
             obj["metadata"]!["namespace"] ??= ns;
-        return $"{ManifestConfigMapStore.RenderedMark}{Convert.ToHexStringLower(SHA256.HashData(stable))}\n"
-            + string.Join("---\n", objects.Select(YamlJsonConverter.Write));
+        return $"{ManifestStorage.RenderedMark}{Convert.ToHexStringLower(SHA256.HashData(stable))}\n"
+            + string.Join("---\n", objects.Select(Yaml.Write));
 
         async Task<string> RunAsync()
         {

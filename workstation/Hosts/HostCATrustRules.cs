@@ -12,16 +12,16 @@ namespace Cpctl.Workstation.Hosts;
 internal static class HostCATrustRules
 {
     /// <summary>Returns the trusted CAs: those the workstation knows, plus those on most reachable control-plane nodes.</summary>
-    public static HashSet<CaPublicKeyPin> Authorities(IEnumerable<RemoteHost> hosts, IEnumerable<CaPublicKeyPin> known)
+    public static HashSet<AuthorityPin> Authorities(IEnumerable<RemoteHost> hosts, IEnumerable<AuthorityPin> known)
     {
         var nodes = hosts.Where(host => host is { IsNode: true, IsControlPlane: true, Facts.IsResetting: false }).ToList();
-        var held = nodes.SelectMany(host => host.Facts!.Authorities.Select(CaPublicKeyPin.Of).Distinct()).CountBy(pin => pin);
+        var held = nodes.SelectMany(host => host.Facts!.Authorities.Select(AuthorityPin.Of).Distinct()).CountBy(pin => pin);
         return [.. known, .. held.Where(pin => pin.Value * 2 > nodes.Count).Select(pin => pin.Key)];
     }
 
     /// <summary>Checks each host that is listed as a worker but reports the control-plane role, and marks it promoted or failed.</summary>
     /// <exception cref="CpctlException">Such a host has no known CA, but may hold the only copy of the data (exit code 3).</exception>
-    public static void VerifyPromotions(IReadOnlyList<RemoteHost> hosts, IEnumerable<CaPublicKeyPin> known)
+    public static void VerifyPromotions(IReadOnlyList<RemoteHost> hosts, IEnumerable<AuthorityPin> known)
     {
         var trusted = Authorities(hosts, known);
         var claimants = hosts
@@ -53,24 +53,24 @@ internal static class HostCATrustRules
     /// </param>
     public static List<RemoteHost> WorkersWithoutCA(IEnumerable<RemoteHost> hosts, RemoteHost apiHost, bool isRestored)
     {
-        var cluster = apiHost.Facts!.Authorities.Select(CaPublicKeyPin.Of).ToList();
+        var cluster = apiHost.Facts!.Authorities.Select(AuthorityPin.Of).ToList();
         return
         [
             .. from host in hosts
             where cluster.Count > 0 && host is { IsNode: true, IsControlPlane: false }
-            let own = host.Facts!.Authorities.Select(CaPublicKeyPin.Of).ToList()
+            let own = host.Facts!.Authorities.Select(AuthorityPin.Of).ToList()
             where own.Count > 0 && (!own.Contains(cluster[0]) || (isRestored && own.Except(cluster).Any()))
             select host,
         ];
     }
 
-    private static bool HasIdentity(RemoteHost host, Func<CaPublicKeyPin, bool> isTrusted) =>
+    private static bool HasIdentity(RemoteHost host, Func<AuthorityPin, bool> isTrusted) =>
         host.Facts is { IsNode: true } facts
-        && CopiedCredentialValidator.IsControlPlaneAgent(
+        && RemoteCredentialCheck.IsControlPlaneAgent(
             facts.Node!.Name,
-            CopiedCredentialValidator.Decode(facts["agent-certificate"]),
-            CopiedCredentialValidator.Decode(facts["agent-key"]),
-            facts.Authorities.Where(authority => isTrusted(CaPublicKeyPin.Of(authority)))
+            RemoteCredentialCheck.Decode(facts["agent-certificate"]),
+            RemoteCredentialCheck.Decode(facts["agent-key"]),
+            facts.Authorities.Where(authority => isTrusted(AuthorityPin.Of(authority)))
         );
 
     private static CpctlException Unproven(string host, string why) =>

@@ -13,7 +13,7 @@ internal static class HostRuntimePlanner
     /// The missing packages, containerd first. Some are optional (IsRequired is false), because the node's network plugin may bring its own
     /// programs, and its runtime may use neither runc nor a public registry.
     /// </returns>
-    public static IReadOnlyList<(string Name, bool IsRequired)> Packages(HostInspectionResult facts, bool downloads)
+    public static IReadOnlyList<(string Name, bool IsRequired)> Packages(HostSurveyResult facts, bool downloads)
     {
         var usesContainerd = facts["runtime"] != "crio";
         (string Name, bool IsRequired, bool IsMissing)[] needs =
@@ -29,7 +29,7 @@ internal static class HostRuntimePlanner
     }
 
     /// <summary>Returns the script that configures or starts containerd; null if it needs neither, or the host uses CRI-O.</summary>
-    public static RemoteScript? ContainerdChange(HostInspectionResult facts, ControlPlaneSpec spec)
+    public static RemoteScript? ContainerdChange(HostSurveyResult facts, ControlPlaneSpec spec)
     {
         var configuration = ContainerdConfiguration.Render(spec, facts.Has("restricted"));
         var wanted = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(configuration)));

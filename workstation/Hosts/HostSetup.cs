@@ -151,7 +151,7 @@ internal sealed class HostSetup(ClusterFile file, HostUploadFiles uploads, bool 
 
     /// <summary>Returns the script that installs the kubelet at a path. Any <see cref="KubeletArchive"/> must be uploaded first.</summary>
     /// <param name="version">The version to download if the file names no kubelet.</param>
-    public RemoteScript KubeletScript(HostInspectionResult facts, string version, string target)
+    public RemoteScript KubeletScript(HostSurveyResult facts, string version, string target)
     {
         const string unpack =
             """tar -xOf "$1" host/kubelet >"$2.partial" && chmod 755 "$2.partial" && sync "$2.partial" && mv "$2.partial" "$2" """;
@@ -199,7 +199,7 @@ internal sealed class HostSetup(ClusterFile file, HostUploadFiles uploads, bool 
     }
 
     /// <summary>Whether a kubelet must be installed. If kubelets come as packages, preflight requires the package instead.</summary>
-    private bool NeedsKubelet(HostInspectionResult facts) =>
+    private bool NeedsKubelet(HostSurveyResult facts) =>
         (!facts.Has("has-kubelet") || IsTooNew(facts.OwnKubelet)) && file.Spec.Kubelet?.Source?.Type != KubeletSourceSpec.PackageType;
 
     private bool IsTooNew(string? kubelet) =>
@@ -208,7 +208,7 @@ internal sealed class HostSetup(ClusterFile file, HostUploadFiles uploads, bool 
         && own.IsNewerMinorThan(servers)
         && !Ignored.Contains("--ignore=kubelet", StringComparer.Ordinal);
 
-    private string? KubeletUrl(HostInspectionResult facts, string version) =>
+    private string? KubeletUrl(HostSurveyResult facts, string version) =>
         KubeletArchive is not null ? null
         : file.Hosts.Kubelet is null ? $"https://dl.k8s.io/release/{version}/bin/linux/{facts.Architecture}/kubelet"
         : file.KubeletUrl;

@@ -23,7 +23,7 @@ internal sealed class HostUploadFiles(string? given) : IDisposable
     /// <summary>The multi-architecture image archive that ships with the cpctl for the hosts; empty for an unreleased build.</summary>
     public IReadOnlyList<string> CpctlImage =>
         Directory.Exists(given) ? Directory.GetFiles(given, $"cpctl-{BuildInfo.Version}-image.tar")
-        : ReleasedCpctlImageLocator.ArchiveOf(given ?? Environment.ProcessPath) is { } archive ? [archive]
+        : ReleasedImage.ArchiveOf(given ?? Environment.ProcessPath) is { } archive ? [archive]
         : [];
 
     /// <exception cref="CpctlException">The workstation has no cpctl binary for that architecture (exit code 2).</exception>

@@ -22,7 +22,7 @@ internal static class NodeAddressSelector
 
         // A host that replaces a lost node must take over its address if the surviving nodes use that as their API endpoint.
         bool IsLostEndpoint(string ip) =>
-            nodes.Exists(node => node.Endpoint == new NodeNameAndAddress("", ip).Endpoint(ComponentPorts.ApiServer))
+            nodes.Exists(node => node.Endpoint == new NodeNaming("", ip).Endpoint(ComponentPorts.ApiServer))
             && nodes.TrueForAll(node => node.Ip != ip);
     }
 

@@ -16,7 +16,7 @@ internal sealed class RemoteHost(HostEntry entry, IHostProgress progress)
     public SshSession? Session { get; set; }
 
     /// <summary>The facts gathered from the host; null until it has answered.</summary>
-    public HostInspectionResult? Facts { get; set; }
+    public HostSurveyResult? Facts { get; set; }
 
     /// <summary>The error after which the command skipped this host; null if there was none.</summary>
     public CpctlException? Failure { get; private set; }
@@ -37,14 +37,13 @@ internal sealed class RemoteHost(HostEntry entry, IHostProgress progress)
     public IReadOnlyList<string> Variables { get; set; } = [];
 
     /// <summary>The node that the host was before it was wiped or reset. It keeps that name and address.</summary>
-    public NodeNameAndAddress? Former { get; set; }
+    public NodeNaming? Former { get; set; }
 
     /// <summary>The result of <see cref="NodeAddressSelector"/>; null if no address of the host fits the cluster.</summary>
     public string? ChosenIp { get; set; }
 
     /// <summary>The node's name; null if the host has not answered and the file gives none.</summary>
-    public string? Name =>
-        Facts?.Node?.Name ?? Entry.Name ?? Former?.Name ?? (Facts?["hostname"] is { } own ? NodeNameRules.Of(own) : null);
+    public string? Name => Facts?.Node?.Name ?? Entry.Name ?? Former?.Name ?? (Facts?["hostname"] is { } own ? NodeName.Of(own) : null);
 
     public string? Ip =>
         Facts?.Node?.Ip
@@ -112,9 +111,9 @@ internal sealed class RemoteHost(HostEntry entry, IHostProgress progress)
         // Read the local time now, to compare it with the host's time, which the script prints first.
         var now = time.GetUtcNow();
         var survey = HostScripts.Named("survey", Entry.Role == NodeRole.Worker ? ["worker"] : []);
-        Former = Facts?.Node is { } node ? new NodeNameAndAddress(node.Name, node.Ip) : Former;
+        Former = Facts?.Node is { } node ? new NodeNaming(node.Name, node.Ip) : Former;
 
         // Run the script without cpctl's proxy variables, because it reports the host's own.
-        Facts = HostInspectionResult.Parse((await Session!.RunAsync(survey, cancellationToken)).OrThrow("examining the host"), now);
+        Facts = HostSurveyResult.Parse((await Session!.RunAsync(survey, cancellationToken)).OrThrow("examining the host"), now);
     }
 }

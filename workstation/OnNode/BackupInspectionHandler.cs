@@ -13,7 +13,7 @@ public static class BackupInspectionHandler
     public static async Task<string> AnswerAsync(BackupOpenDependencies access, string request, CancellationToken cancellationToken)
     {
         var (location, at, cluster, opening) = JsonSerializer.Deserialize(request, WorkstationRequestJson.Default.BackupInspectionRequest)!;
-        IReadOnlyList<RecoveryBackupCandidate> found;
+        IReadOnlyList<BackupCandidate> found;
         if (opening is null)
         {
             found = await new NewestBackupFinder(at, cluster, access.Services.Time).OfBucketAsync(
@@ -24,12 +24,12 @@ public static class BackupInspectionHandler
         }
         else
         {
-            var pin = CaPublicKeyPin.ParseOrNull(opening.Pin);
+            var pin = AuthorityPin.ParseOrNull(opening.Pin);
             var source = new BackupSource(location, at, opening.Identities);
             found = [await BackupRestoreCheck.OpenAsync(access, source, pin, cluster, cancellationToken)];
         }
 
-        return JsonSerializer.Serialize(found, WorkstationRequestJson.Default.IReadOnlyListRecoveryBackupCandidate);
+        return JsonSerializer.Serialize(found, WorkstationRequestJson.Default.IReadOnlyListBackupCandidate);
     }
 }
 

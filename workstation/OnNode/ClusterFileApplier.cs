@@ -31,7 +31,7 @@ internal sealed class ClusterFileApplier(KubernetesClient api, KubectlManifestFi
         if (isDryRun)
             return (changes, []);
         foreach (var map in changes.Count > 0 ? file.ConfigMaps : [])
-            await ManifestConfigMapStore.WriteAsync(api, WithItsKeysNoted(map), cancellationToken);
+            await ManifestStorage.WriteAsync(api, WithItsKeysNoted(map), cancellationToken);
         await WriteAsync(ResourceTypes.ControlPlanes, ControlPlane.OnlyName, file.Cluster!, cancellationToken);
         foreach (var (name, spec) in file.Pools)
         {

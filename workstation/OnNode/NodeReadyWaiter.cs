@@ -38,6 +38,6 @@ public sealed class NodeReadyWaiter(IKubernetesClient api, TimeProvider time, Te
                 unready++;
         }
 
-        return unready == 0 ? null : $"not ready: {NameListFormatter.Of(waiting.Take(unready))}";
+        return unready == 0 ? null : $"not ready: {NameList.Of(waiting.Take(unready))}";
     }
 }

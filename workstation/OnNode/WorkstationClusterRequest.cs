@@ -28,8 +28,8 @@ internal sealed record NodePoolPlacement(string Name, string? Pool, string? Zone
 /// <param name="Changes">What the request changed, or in a dry run would change.</param>
 /// <param name="Refusals">Why the operator would not accept the objects. If there are any, no object was written.</param>
 /// <param name="IsVerified">Whether exactly these nodes have passed <c>cpctl verify</c>.</param>
-internal sealed record WorkstationClusterResponse(
-    IReadOnlyList<ClusterNodeSummary> Members,
+internal sealed record ClusterResponse(
+    IReadOnlyList<NodeInfo> Members,
     IReadOnlyList<string> Changes,
     IReadOnlyList<string> Refusals,
     bool IsVerified,
@@ -66,13 +66,13 @@ internal sealed record WorkstationClusterResponse(
     /// <summary>The newest backup; null if the cluster does not back up to a directory.</summary>
     public NewestBackup? Backup { get; init; }
 
-    public IEnumerable<NodeNameAndAddress> Namings() => Members.Select(member => new NodeNameAndAddress(member.Name, member.Ip));
+    public IEnumerable<NodeNaming> Namings() => Members.Select(member => new NodeNaming(member.Name, member.Ip));
 }
 
 /// <summary>A node as the cluster knows it.</summary>
 /// <param name="IsVoter">Whether it has a voting member of etcd.</param>
 /// <param name="IsHealthy">Whether its etcd member is healthy; for a worker, whether its Node is ready.</param>
-internal sealed record ClusterNodeSummary(string Name, string Ip, bool IsControlPlane, bool IsVoter, bool IsHealthy)
+internal sealed record NodeInfo(string Name, string Ip, bool IsControlPlane, bool IsVoter, bool IsHealthy)
 {
     /// <summary>
     /// Whether a cluster file has ever listed the node. This tells a node deleted from the file from one that joined in another way.
@@ -106,9 +106,9 @@ internal sealed record ClusterNodeSummary(string Name, string Ip, bool IsControl
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
 [JsonSerializable(typeof(WorkstationClusterRequest))]
-[JsonSerializable(typeof(WorkstationClusterResponse))]
+[JsonSerializable(typeof(ClusterResponse))]
 [JsonSerializable(typeof(RolloutReport))]
 [JsonSerializable(typeof(SurvivingMember))]
 [JsonSerializable(typeof(BackupInspectionRequest))]
-[JsonSerializable(typeof(IReadOnlyList<RecoveryBackupCandidate>))]
+[JsonSerializable(typeof(IReadOnlyList<BackupCandidate>))]
 internal sealed partial class WorkstationRequestJson : JsonSerializerContext;

@@ -24,7 +24,7 @@ public static class WorkstationRequestHandler
     private const string ListedAnnotation = "cpctl.dev/listed";
 
     /// <summary>
-    /// The <see cref="ListedAnnotation"/> value if <see cref="ClusterNodeSummary.FollowsRole"/> holds; otherwise the value is "true".
+    /// The <see cref="ListedAnnotation"/> value if <see cref="NodeInfo.FollowsRole"/> holds; otherwise the value is "true".
     /// </summary>
     private const string WithRole = "with-role";
 
@@ -39,12 +39,12 @@ public static class WorkstationRequestHandler
                     JsonSerializer.Deserialize(request, WorkstationRequestJson.Default.WorkstationClusterRequest)!,
                     cancellationToken
                 ),
-                WorkstationRequestJson.Default.WorkstationClusterResponse
+                WorkstationRequestJson.Default.ClusterResponse
             )
         );
 
     /// <summary>
-    /// Finds <see cref="WorkstationClusterResponse.Deadlock"/>, rechecking spec and node count: the status may be stale. Pure.
+    /// Finds <see cref="ClusterResponse.Deadlock"/>, rechecking spec and node count: the status may be stale. Pure.
     /// </summary>
     internal static string? DeadlockOf(ControlPlane cluster, int controlPlaneNodes) =>
         cluster
@@ -53,7 +53,7 @@ public static class WorkstationRequestHandler
             .Select(entry => $"{entry.Operation} of {entry.Node}: {entry.WaitsFor}")
             .FirstOrDefault();
 
-    private static async Task<WorkstationClusterResponse> AnswerAsync(
+    private static async Task<ClusterResponse> AnswerAsync(
         KubernetesClient api,
         WorkstationClusterRequest request,
         CancellationToken cancellationToken
@@ -97,7 +97,7 @@ public static class WorkstationRequestHandler
             await api.MergePatchAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, patch, cancellationToken);
         }
 
-        return new WorkstationClusterResponse(
+        return new ClusterResponse(
             [.. nodes.Select(node => MemberOf(node, cluster, pools, kubelets.GetValueOrDefault(node.Metadata.Name!)))],
             changes,
             refusals,
@@ -168,13 +168,13 @@ public static class WorkstationRequestHandler
     private static JsonObject Metadata(string map, string key, string value) =>
         new() { ["metadata"] = new JsonObject { [map] = new JsonObject { [key] = value } } };
 
-    private static ClusterNodeSummary MemberOf(ControlPlaneNode node, ControlPlane cluster, IEnumerable<NodePool> pools, KubeNode? kubelet)
+    private static NodeInfo MemberOf(ControlPlaneNode node, ControlPlane cluster, IEnumerable<NodePool> pools, KubeNode? kubelet)
     {
         var etcd = cluster.Status?.Etcd?.Members.FirstOrDefault(member => member.Name == node.Metadata.Name);
         var isControlPlane = node.Spec.Role == NodeRoles.ControlPlane;
         var pool = pools.FirstOrDefault(one => one.Metadata.Name == node.Spec.Pool);
         var isHealthy = isControlPlane ? etcd?.Healthy : kubelet?.IsReady();
-        return new ClusterNodeSummary(node.Metadata.Name!, node.Spec.Ip, isControlPlane, etcd is { IsLearner: false }, isHealthy == true)
+        return new NodeInfo(node.Metadata.Name!, node.Spec.Ip, isControlPlane, etcd is { IsLearner: false }, isHealthy == true)
         {
             WasListed = Listing(node) is not null,
             FollowsRole = Listing(node) == WithRole,

@@ -31,7 +31,7 @@ internal sealed class BackupSearch
         At = given.At is null ? null : NewestBackupFinder.Pin(given.At.Trim(), time);
         if (given.Identity is { } key)
             _ = AgeKeyReader.Read([key]);
-        if (given.AuthorityPin is { } pin && !CaPublicKeyPin.TryParse(pin, out _))
+        if (given.AuthorityPin is { } pin && !AuthorityPin.TryParse(pin, out _))
             throw Unusable("--ca-cert-hash", $"{pin} is not a pin", "Write sha256: and 64 hexadecimal digits.");
         if (given.Backup is not { } named || BundleStoreOpener.IsBucket(named))
             return;
@@ -84,13 +84,13 @@ internal sealed class BackupSearch
     /// <param name="hosts">The hosts that answer.</param>
     /// <param name="cluster">The id of the nodes' cluster; null if no node is left.</param>
     /// <exception cref="CpctlException">The backup that the user has named can't be used.</exception>
-    public async Task<IReadOnlyList<RecoveryBackupCandidate>> FindAsync(
+    public async Task<IReadOnlyList<BackupCandidate>> FindAsync(
         IReadOnlyList<RemoteHost> hosts,
         Guid? cluster,
         CancellationToken cancellationToken
     )
     {
-        var found = new List<RecoveryBackupCandidate>();
+        var found = new List<BackupCandidate>();
         if (_given.Backup is { } named)
             found.Add(await NamedAsync(named, hosts, cluster, cancellationToken) with { IsAsked = true });
 
@@ -102,12 +102,8 @@ internal sealed class BackupSearch
                 found.AddRange(await BucketAsync(bucket.Location(), at ?? NewestBackupFinder.Latest, hosts, cluster, cancellationToken));
         }
 
-        var onHosts = new ConcurrentDictionary<RemoteHost, List<RecoveryBackupCandidate>>();
-        await RemoteHostGroup.EachAsync(
-            hosts,
-            async one => onHosts[one] = await OnHostAsync(one, at, cluster, cancellationToken),
-            cancellationToken
-        );
+        var onHosts = new ConcurrentDictionary<RemoteHost, List<BackupCandidate>>();
+        await Fleet.EachAsync(hosts, async one => onHosts[one] = await OnHostAsync(one, at, cluster, cancellationToken), cancellationToken);
         found.AddRange(hosts.SelectMany(host => onHosts[host]));
         if (at is null || WantsNewest)
             found.AddRange(await CopiesAsync(cluster, cancellationToken));
@@ -117,12 +113,12 @@ internal sealed class BackupSearch
     /// <summary>
     /// Verifies backups, newest first by their listed time, until a valid one is at least as new as all the remaining ones.
     /// </summary>
-    internal static async Task<List<RecoveryBackupCandidate>> OpenNewestAsync(
-        IEnumerable<RecoveryBackupCandidate> listed,
-        Func<RecoveryBackupCandidate, Task<RecoveryBackupCandidate>> open
+    internal static async Task<List<BackupCandidate>> OpenNewestAsync(
+        IEnumerable<BackupCandidate> listed,
+        Func<BackupCandidate, Task<BackupCandidate>> open
     )
     {
-        var found = new List<RecoveryBackupCandidate>();
+        var found = new List<BackupCandidate>();
         foreach (var next in listed.OrderByDescending(backup => backup.LastWrite?.Time ?? DateTimeOffset.MaxValue))
         {
             var claimed = next.LastWrite?.Time;
@@ -146,7 +142,7 @@ internal sealed class BackupSearch
     private static CpctlException Unusable(string option, string why, string remedy) =>
         new(ExitCode.BadInput, $"{option} can't be used", why, remedy);
 
-    private async Task<RecoveryBackupCandidate> NamedAsync(
+    private async Task<BackupCandidate> NamedAsync(
         string named,
         IReadOnlyList<RemoteHost> hosts,
         Guid? cluster,
@@ -164,7 +160,7 @@ internal sealed class BackupSearch
         };
     }
 
-    private Task<RecoveryBackupCandidate> OpenAsync(
+    private Task<BackupCandidate> OpenAsync(
         BackupOpenDependencies? access,
         string location,
         string? at,
@@ -173,26 +169,21 @@ internal sealed class BackupSearch
     )
     {
         var source = new BackupSource(location, at, RequireKey().Identity is { } key ? [key] : []);
-        return BackupRestoreCheck.OpenAsync(access, source, CaPublicKeyPin.ParseOrNull(Pin), cluster, token);
+        return BackupRestoreCheck.OpenAsync(access, source, AuthorityPin.ParseOrNull(Pin), cluster, token);
     }
 
     /// <summary>Returns the newest valid bundle that <c>cpctl apply</c> has downloaded, and any newer ones that were rejected.</summary>
-    private Task<List<RecoveryBackupCandidate>> CopiesAsync(Guid? cluster, CancellationToken cancellationToken) =>
+    private Task<List<BackupCandidate>> CopiesAsync(Guid? cluster, CancellationToken cancellationToken) =>
         OpenNewestAsync(
             from path in Directory.Exists(_file.BackupFolder) ? Directory.GetFiles(_file.BackupFolder) : []
             where NewestBackupFinder.IsBundle(path)
-            select new RecoveryBackupCandidate(path, null, new LastEtcdWrite(NewestBackupFinder.TimeInName(Path.GetFileName(path)))),
+            select new BackupCandidate(path, null, new LastEtcdWrite(NewestBackupFinder.TimeInName(Path.GetFileName(path)))),
             copy => CanOpen ? OpenAsync(null, copy.Location, null, cluster, cancellationToken) : Task.FromResult(copy)
         );
 
-    private async Task<List<RecoveryBackupCandidate>> OnHostAsync(
-        RemoteHost host,
-        string? at,
-        Guid? cluster,
-        CancellationToken cancellationToken
-    )
+    private async Task<List<BackupCandidate>> OnHostAsync(RemoteHost host, string? at, Guid? cluster, CancellationToken cancellationToken)
     {
-        var found = new List<RecoveryBackupCandidate>();
+        var found = new List<BackupCandidate>();
         var directories = _file.Spec.Backup?.Destinations().Select(one => one.Directory).OfType<string>() ?? [];
         foreach (var directory in directories.DefaultIfEmpty(StarterConfigGenerator.BackupFolder))
         {
@@ -214,7 +205,7 @@ internal sealed class BackupSearch
 
         return found;
 
-        Task<RecoveryBackupCandidate> VerifyAsync(RecoveryBackupCandidate backup) =>
+        Task<BackupCandidate> VerifyAsync(BackupCandidate backup) =>
             new RemoteRestore(_file, RequireKey(), host, backup, _time).VerifyAsync(cluster, cancellationToken);
     }
 
@@ -222,7 +213,7 @@ internal sealed class BackupSearch
     /// Lists a bucket and verifies its backup, with this machine's access key or else with a host's IAM role. If both fail, the backup's
     /// time is unknown.
     /// </summary>
-    private async Task<IReadOnlyList<RecoveryBackupCandidate>> BucketAsync(
+    private async Task<IReadOnlyList<BackupCandidate>> BucketAsync(
         string location,
         string? at,
         IReadOnlyList<RemoteHost> hosts,
@@ -230,12 +221,12 @@ internal sealed class BackupSearch
         CancellationToken cancellationToken
     )
     {
-        var unlisted = new RecoveryBackupCandidate(
+        var unlisted = new BackupCandidate(
             location,
             at ?? (NewestBackupFinder.IsBundle(location) ? null : NewestBackupFinder.Latest),
             null
         );
-        List<Func<Task<IReadOnlyList<RecoveryBackupCandidate>>>> attempts = [];
+        List<Func<Task<IReadOnlyList<BackupCandidate>>>> attempts = [];
         if (NewestBackupFinder.HasAccessKey && Access is not null)
         {
             var store = RemoteRestore.StoreOf(_file, location);
@@ -271,7 +262,7 @@ internal sealed class BackupSearch
         Problems.Enqueue($"{location} can't be listed: {why}");
         return [unlisted];
 
-        void AddAttempt(Func<Task<IReadOnlyList<RecoveryBackupCandidate>>> list, Func<Task<RecoveryBackupCandidate>> open) =>
+        void AddAttempt(Func<Task<IReadOnlyList<BackupCandidate>>> list, Func<Task<BackupCandidate>> open) =>
             attempts.Add(async () =>
                 await list() is [var listed, ..] ? [await BackupRestoreCheck.VerifyAsync(listed, open, Problems.Enqueue)] : []
             );

@@ -68,7 +68,7 @@ public sealed class ClusterRecovery(
             if (_decision is not null)
                 await FollowAsync(_decision, cancellationToken);
             _run.Notes.AddRange(Hosts.SelectMany(host => host.PhaseWarnings.Select(warning => $"{host.Name}: {warning}")));
-            (ApiAccessHost KubectlHost, WorkstationClusterResponse Answer) found = default;
+            (KubectlHost KubectlHost, ClusterResponse Answer) found = default;
             await new Polling(time, TimeSpan.FromSeconds(1)).UntilAsync(
                 "the cluster's API",
                 ApiLimit,
@@ -94,7 +94,7 @@ public sealed class ClusterRecovery(
                     && host is { IsNode: true, IsControlPlane: false }
                     && answer.Members.All(member => member.Name != host.Name)
                 );
-                await RemoteHostGroup.EachAsync(
+                await Fleet.EachAsync(
                     forgotten.Union(distrusting),
                     host => _run.ResetAsync(host, abandons: false, cancellationToken),
                     cancellationToken
@@ -114,9 +114,9 @@ public sealed class ClusterRecovery(
 
     public void Dispose() => _run.Dispose();
 
-    private bool IsLost(ClusterNodeSummary member) => !member.IsHealthy && (member.IsControlPlane || IsSucceeded(member));
+    private bool IsLost(NodeInfo member) => !member.IsHealthy && (member.IsControlPlane || IsSucceeded(member));
 
-    private bool IsSucceeded(ClusterNodeSummary member) =>
+    private bool IsSucceeded(NodeInfo member) =>
         !member.IsControlPlane && Hosts.Any(host => host.Facts is { IsBare: true } && host.Name == member.Name);
 
     private string StateOf(RemoteHost host) => RecoveryProposalText.StateOf(host, _disks.GetValueOrDefault(host));
@@ -131,13 +131,11 @@ public sealed class ClusterRecovery(
         || host.Facts is { IsNode: true, Node.Role: NodeRole.ControlPlane }
         || (host.Facts is null && file.Spec.ControlPlane is not null);
 
-    private async Task<(ApiAccessHost KubectlHost, WorkstationClusterResponse Answer)?> TryFindApiHostAsync(
-        CancellationToken cancellationToken
-    )
+    private async Task<(KubectlHost KubectlHost, ClusterResponse Answer)?> TryFindApiHostAsync(CancellationToken cancellationToken)
     {
         try
         {
-            return await ApiAccessHost.FindAsync(
+            return await KubectlHost.FindAsync(
                 _run.ControlPlaneNodes,
                 _run.Request(objects: null, isDryRun: true),
                 time,
@@ -151,10 +149,7 @@ public sealed class ClusterRecovery(
     }
 
     /// <returns>The steps that replace lost nodes (none if there are none), and the rejected options.</returns>
-    private (IReadOnlyList<string> Steps, IReadOnlyList<string> Rejected) Replacement(
-        ApiAccessHost apiHost,
-        WorkstationClusterResponse answer
-    )
+    private (IReadOnlyList<string> Steps, IReadOnlyList<string> Rejected) Replacement(KubectlHost apiHost, ClusterResponse answer)
     {
         NodeMembershipPlan.RecognizeWiped(Hosts, answer.Namings());
         var plan = NodeMembershipPlan.Of(Hosts, answer.Members, IsLost);
@@ -163,9 +158,7 @@ public sealed class ClusterRecovery(
         steps.AddRange(RecoveryProposalText.Joining(plan.Joins.Select(join => join.Host)));
         if (HostCATrustRules.WorkersWithoutCA(_run.Fleet.Working, apiHost.Host, isRestored: false) is [_, ..] workers)
             steps.Add($"Reset and rejoin workers that distrust the cluster's CA: {string.Join(", ", workers.Select(one => one.Name))}.");
-        RecoveryBackupCandidate[] asked = (source.Backup ?? source.At) is null
-            ? []
-            : [new(source.Backup ?? "of the cluster", source.At, null)];
+        BackupCandidate[] asked = (source.Backup ?? source.At) is null ? [] : [new(source.Backup ?? "of the cluster", source.At, null)];
         var decision = RecoveryPlanner.Judge(new RecoveryInventory([], asked) { Serves = true });
 
         // Reject --backup and --at if there is nothing left to recover. They are allowed while an interrupted recovery is being resumed.
@@ -215,7 +208,7 @@ public sealed class ClusterRecovery(
 
     private async Task<List<RecoveryHostState>> ExamineAsync(CancellationToken cancellationToken)
     {
-        await RemoteHostGroup.EachAsync(
+        await Fleet.EachAsync(
             _run.ControlPlaneNodes,
             async host =>
             {
@@ -246,7 +239,7 @@ public sealed class ClusterRecovery(
             host.Changes.Add("recover quorum");
 
             var workers = _run.Fleet.Working.Where(one => one is { IsNode: true, IsControlPlane: false });
-            await RemoteHostGroup.EachAsync(workers, RestartKubeProxyAsync, cancellationToken);
+            await Fleet.EachAsync(workers, RestartKubeProxyAsync, cancellationToken);
             return;
         }
 
@@ -279,7 +272,7 @@ public sealed class ClusterRecovery(
                 _run.Warn(worker, result.Output.Trim());
         }
 
-        async Task<RecoveryBackupCandidate> TryOpenAsync()
+        async Task<BackupCandidate> TryOpenAsync()
         {
             try
             {

@@ -14,13 +14,7 @@ namespace Cpctl.Workstation.Recover;
 
 /// <summary>Runs cpctl on a host to list, verify or restore a backup. The host gets, on a pipe, the keys of only that backup.</summary>
 /// <param name="host">A host whose role in the cluster file is control-plane.</param>
-internal sealed class RemoteRestore(
-    ClusterFile file,
-    RestoreSource source,
-    RemoteHost host,
-    RecoveryBackupCandidate backup,
-    TimeProvider time
-)
+internal sealed class RemoteRestore(ClusterFile file, RestoreSource source, RemoteHost host, BackupCandidate backup, TimeProvider time)
 {
     /// <summary>
     /// The script that runs cpctl with environment variables, keeping them out of all command lines. Its arguments are an uploaded bundle
@@ -59,12 +53,12 @@ internal sealed class RemoteRestore(
             .FirstOrDefault(s3 => $"{location}/".StartsWith($"s3://{s3?.Bucket}/", StringComparison.Ordinal));
 
     /// <summary>Lists the backup's bucket with the host's credentials. The host gets no key.</summary>
-    public Task<IReadOnlyList<RecoveryBackupCandidate>> ListAsync(Guid? cluster, CancellationToken cancellationToken) =>
+    public Task<IReadOnlyList<BackupCandidate>> ListAsync(Guid? cluster, CancellationToken cancellationToken) =>
         AskAsync("listing the backups", new BackupInspectionRequest(backup.Location, backup.At, cluster, null), "", cancellationToken);
 
     /// <summary>Opens the backup on the host, as the restore will. A backup on the workstation was already verified when found.</summary>
     /// <returns>The backup, with its version, its nodes and the verified time of its last write.</returns>
-    public async Task<RecoveryBackupCandidate> VerifyAsync(Guid? cluster, CancellationToken cancellationToken)
+    public async Task<BackupCandidate> VerifyAsync(Guid? cluster, CancellationToken cancellationToken)
     {
         if (IsLocal)
             return backup;
@@ -125,7 +119,7 @@ internal sealed class RemoteRestore(
     private Task<string> RunCpctlAsync(IReadOnlyList<string> arguments, string input, CancellationToken cancellationToken) =>
         host.DoAsync("finding the backup's files", Script("", [.. arguments]).With(input), cancellationToken);
 
-    private async Task<IReadOnlyList<RecoveryBackupCandidate>> AskAsync(
+    private async Task<IReadOnlyList<BackupCandidate>> AskAsync(
         string work,
         BackupInspectionRequest request,
         string keys,
@@ -137,7 +131,7 @@ internal sealed class RemoteRestore(
             ["for-workstation", "backup", JsonSerializer.Serialize(request, WorkstationRequestJson.Default.BackupInspectionRequest)]
         );
         var answer = await host.DoAsync(work, script.With(keys), cancellationToken);
-        return JsonSerializer.Deserialize(answer, WorkstationRequestJson.Default.IReadOnlyListRecoveryBackupCandidate)!;
+        return JsonSerializer.Deserialize(answer, WorkstationRequestJson.Default.IReadOnlyListBackupCandidate)!;
     }
 
     private RemoteScript Script(string upload, string[] arguments)

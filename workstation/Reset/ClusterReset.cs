@@ -28,7 +28,7 @@ public sealed class ClusterReset(ClusterFile file, SshOptions ssh, bool isDryRun
         var (hosts, pins) = (_run.Fleet.Hosts, KubeconfigFile.PinsOf(file.Kubeconfig));
         await _run.Fleet.OpenAsync(locks: !isDryRun, cancellationToken);
         NodeAddressSelector.Make(hosts, file.Spec);
-        if (HostCompatibilityChecker.Objection(hosts, file.Spec) is { } conflict)
+        if (HostCompatibility.Objection(hosts, file.Spec) is { } conflict)
             throw conflict;
         HostCATrustRules.VerifyPromotions(hosts, pins);
         if (Objection(hosts, pins, file.Kubeconfig) is { } objection)
@@ -51,7 +51,7 @@ public sealed class ClusterReset(ClusterFile file, SshOptions ssh, bool isDryRun
     public Task<ApplyOrRecoverReport> RunAsync(CancellationToken cancellationToken) =>
         _run.ReportAsync(async () =>
         {
-            await RemoteHostGroup.EachAsync(Nodes, host => _run.Setup.InstallCpctlAsync(host, cancellationToken), cancellationToken);
+            await Fleet.EachAsync(Nodes, host => _run.Setup.InstallCpctlAsync(host, cancellationToken), cancellationToken);
             RequireNoFailure();
             if (_backup is not null)
             {
@@ -71,7 +71,7 @@ public sealed class ClusterReset(ClusterFile file, SshOptions ssh, bool isDryRun
 
             async Task ResetAsync(IEnumerable<RemoteHost> hosts)
             {
-                await RemoteHostGroup.EachAsync(hosts, one => _run.ResetAsync(one, abandons: true, cancellationToken), cancellationToken);
+                await Fleet.EachAsync(hosts, one => _run.ResetAsync(one, abandons: true, cancellationToken), cancellationToken);
                 RequireNoFailure();
             }
         });
@@ -79,23 +79,23 @@ public sealed class ClusterReset(ClusterFile file, SshOptions ssh, bool isDryRun
     public void Dispose() => _run.Dispose();
 
     /// <summary>Returns the error that forbids resetting the cluster; null if all hosts may be reset. Pure.</summary>
-    /// <param name="hosts">The hosts. They have passed <see cref="HostCompatibilityChecker"/>, but an address may still be
+    /// <param name="hosts">The hosts. They have passed <see cref="HostCompatibility"/>, but an address may still be
     /// mistyped.</param>
     /// <param name="pins">The CAs in the kubeconfig beside the file. A node that trusts one belongs to this cluster.</param>
-    internal static CpctlException? Objection(IReadOnlyList<RemoteHost> hosts, IReadOnlyList<CaPublicKeyPin> pins, string kubeconfig)
+    internal static CpctlException? Objection(IReadOnlyList<RemoteHost> hosts, IReadOnlyList<AuthorityPin> pins, string kubeconfig)
     {
         const string what = "no host is reset";
         if (hosts.Where(host => host.Failure is not null).ToList() is [{ Failure: { } first }, ..] failed)
         {
-            var why = NameListFormatter.Of(failed.Select(host => $"{host.Label}: {host.Failure!.Message}"), "\n");
+            var why = NameList.Of(failed.Select(host => $"{host.Label}: {host.Failure!.Message}"), "\n");
             return new(first.Code, what, why, $"{first.Remedy}\nTo leave a host as it is, remove it from the file.");
         }
 
         var trusting = hosts
             .Where(host => host.Facts is { IsBare: false, Authorities.Count: > 0 })
-            .ToLookup(host => host.Facts!.Authorities.Any(authority => pins.Contains(CaPublicKeyPin.Of(authority))));
+            .ToLookup(host => host.Facts!.Authorities.Any(authority => pins.Contains(AuthorityPin.Of(authority))));
         var foreign = trusting[false].Where(host => host.Facts!.Node is null || trusting[true].All(own => own.Facts!.Node is null));
-        return NameListFormatter.Of(foreign.Select(host => host.Label)) is { Length: > 0 } labels
+        return NameList.Of(foreign.Select(host => host.Label)) is { Length: > 0 } labels
             ? new(
                 ExitCode.Refused,
                 what,
@@ -117,11 +117,9 @@ public sealed class ClusterReset(ClusterFile file, SshOptions ssh, bool isDryRun
         try
         {
             var request = _run.Request(objects: null, isDryRun: true);
-            var (_, answer) = await ApiAccessHost.FindAsync(_run.ControlPlaneNodes, request, time, cancellationToken);
+            var (_, answer) = await KubectlHost.FindAsync(_run.ControlPlaneNodes, request, time, cancellationToken);
             var unlisted = NodeMembershipPlan.Of(_run.Fleet.Hosts, answer.Members, _ => false).Unlisted;
-            return unlisted.Count == 0
-                ? null
-                : $"{NameListFormatter.Of(unlisted.Select(member => member.Name))}, which the file does not list,";
+            return unlisted.Count == 0 ? null : $"{NameList.Of(unlisted.Select(member => member.Name))}, which the file does not list,";
         }
         catch (CpctlException)
         {

@@ -41,7 +41,7 @@ internal sealed class PreResetBackup(ClusterFile file, string key, Guid? cluster
     /// <exception cref="CpctlException">No node has delivered a valid backup (exit code 3).</exception>
     public async Task<string> MakeAsync(IEnumerable<RemoteHost> nodes, CancellationToken cancellationToken)
     {
-        LocalSecretFileWriter.CreateFolder(file.BackupFolder);
+        LocalFiles.CreateFolder(file.BackupFolder);
         var (received, reasons) = (Path.Combine(file.BackupFolder, ".unverified"), new List<string>());
         foreach (var node in nodes)
         {
@@ -60,7 +60,7 @@ internal sealed class PreResetBackup(ClusterFile file, string key, Guid? cluster
                     cluster,
                     cancellationToken
                 );
-                var bundle = Path.Combine(file.BackupFolder, $"cpctl-{CompactTimeFormatter.Seconds(time.GetUtcNow())}{NameEnd}");
+                var bundle = Path.Combine(file.BackupFolder, $"cpctl-{CompactTime.Seconds(time.GetUtcNow())}{NameEnd}");
                 File.Move(received, bundle);
                 return bundle;
             }

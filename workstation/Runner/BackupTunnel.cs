@@ -52,7 +52,7 @@ public sealed class BackupTunnel(
         announcement?.Split(' ') is [var number, var token, var encoded]
         && ushort.TryParse(number, CultureInfo.InvariantCulture, out var port)
         && token.All(char.IsAsciiHexDigit)
-        && CopiedCredentialValidator.Decode(encoded) is { } authority
+        && RemoteCredentialCheck.Decode(encoded) is { } authority
             ? (port, token, authority)
             : throw new CpctlException(ExitCode.Failed, "the backup can't be reached", "the node's answer is invalid", "Examine the node.");
 
@@ -66,10 +66,7 @@ public sealed class BackupTunnel(
             using var listener = new TcpListener(IPAddress.Loopback, 0);
             listener.Start();
             var kubeconfig = Path.Combine(folder.FullName, "kubeconfig");
-            LocalSecretFileWriter.Write(
-                kubeconfig,
-                ReadOnlyApiUser.KubeconfigOf(new Uri($"https://{listener.LocalEndpoint}"), authority, token)
-            );
+            LocalFiles.Write(kubeconfig, ReadOnlyApiUser.KubeconfigOf(new Uri($"https://{listener.LocalEndpoint}"), authority, token));
             await streams.Out.WriteLineAsync($"export KUBECONFIG={kubeconfig}");
             while (true)
                 _ = ForwardAsync(await listener.AcceptSocketAsync(cancellationToken), run, port, cancellationToken);
@@ -91,10 +88,7 @@ public sealed class BackupTunnel(
         var (toNode, end) = (new Pipe(), ended.Token);
         try
         {
-            await new RemoteJobFrameChannel(Stream.Null, toNode.Writer.AsStream()).WriteAsync(
-                RemoteJobFrame.Of(RemoteJobFrameKind.Forward, port),
-                end
-            );
+            await new FrameChannel(Stream.Null, toNode.Writer.AsStream()).WriteAsync(RemoteJobFrame.Of(FrameKind.Forward, port), end);
             await await Task.WhenAny(client.CopyToAsync(toNode.Writer, end), run.ConnectAsync(toNode.Reader.AsStream(), client, end));
         }
         catch (CpctlException e)

@@ -117,8 +117,8 @@ public sealed class PodTransport(KubernetesClient api, string? image, TimeProvid
             from one in stored["status"]?["images"] as JsonArray ?? []
             from name in one?["names"] as JsonArray ?? []
             select name?.ToString() ?? "";
-        return names.FirstOrDefault(name => CpctlImageSelector.IsOfVersion(name, BuildInfo.Version))
-            ?? ReleasedCpctlImageLocator.OfThisProgram
+        return names.FirstOrDefault(name => CpctlImage.IsOfVersion(name, BuildInfo.Version))
+            ?? ReleasedImage.OfThisProgram
             ?? throw new CpctlException(
                 ExitCode.BadInput,
                 "there is no image for the command's pod",

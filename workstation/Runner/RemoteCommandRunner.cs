@@ -145,7 +145,7 @@ public sealed class RemoteCommandRunner(
         var (greetings, turn) = (client.AttachCount, 0);
         var reported = new HashSet<string>(StringComparer.Ordinal);
         var problem = await new Polling(time, TimeSpan.FromSeconds(1)).TryUntilAsync(
-            command.Continues ? ReconnectLimit : RemoteJobDisconnectPolicy.Grace,
+            command.Continues ? ReconnectLimit : JobDisconnectPolicy.Grace,
             async token =>
             {
                 var end = await AttachAsync(client, usable[turn++ % usable.Length], interruption, token);
@@ -188,11 +188,7 @@ public sealed class RemoteCommandRunner(
         _attached = transport;
         try
         {
-            await client.TalkAsync(
-                new RemoteJobFrameChannel(fromNode.Reader.AsStream(), toNode.Writer.AsStream()),
-                interruption,
-                cancellationToken
-            );
+            await client.TalkAsync(new FrameChannel(fromNode.Reader.AsStream(), toNode.Writer.AsStream()), interruption, cancellationToken);
         }
         catch (ChannelClosedException)
         {

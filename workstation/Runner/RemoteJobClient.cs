@@ -37,34 +37,29 @@ internal sealed class RemoteJobClient(RemoteCommand command, TransferredFiles fi
     /// <summary>Starts the command or attaches to it, and streams its output until it ends.</summary>
     /// <param name="interruption">Ctrl+C. Before the command starts, it ends this call; afterwards it is sent to the command.</param>
     /// <exception cref="ChannelClosedException">The connection ended first.</exception>
-    public async Task TalkAsync(RemoteJobFrameChannel job, CancellationToken interruption, CancellationToken cancellationToken)
+    public async Task TalkAsync(FrameChannel job, CancellationToken interruption, CancellationToken cancellationToken)
     {
         var token = IsStarted ? cancellationToken : interruption;
-        await job.WriteAsync(RemoteJobFrame.Of(RemoteJobFrameKind.Attach, _received), token);
-        var greeting = (await job.ReadAsync(token)).Read(RemoteJobJson.Default.RemoteJobHandshake);
+        await job.WriteAsync(RemoteJobFrame.Of(FrameKind.Attach, _received), token);
+        var greeting = (await job.ReadAsync(token)).Read(RemoteJobJson.Default.JobGreeting);
         (_directory, IsLost) = (greeting.Directory, IsStarted && greeting.StartedAt is null);
         AttachCount++;
         if (!IsStarted && greeting.StartedAt is { } startedAt)
-            await streams.Error.WriteLineAsync($"attached to the same command, which began at {ReadableTimeFormatter.Seconds(startedAt)}");
+            await streams.Error.WriteLineAsync($"attached to the same command, which began at {ReadableTime.Seconds(startedAt)}");
         else if (!IsStarted)
             await StartAsync(job, token);
         IsStarted = true;
 
         var outbox = Channel.CreateUnbounded<RemoteJobFrame>();
         var sending = SendAsync(job, outbox.Reader, cancellationToken);
-        await using var passing = interruption.Register(() => outbox.Writer.TryWrite(RemoteJobFrame.Of(RemoteJobFrameKind.Interrupt)));
-        var beat = RemoteJobDisconnectPolicy.HeartbeatInterval;
-        await using var heartbeat = time.CreateTimer(
-            _ => outbox.Writer.TryWrite(RemoteJobFrame.Of(RemoteJobFrameKind.Heartbeat)),
-            null,
-            beat,
-            beat
-        );
+        await using var passing = interruption.Register(() => outbox.Writer.TryWrite(RemoteJobFrame.Of(FrameKind.Interrupt)));
+        var beat = JobDisconnectPolicy.HeartbeatInterval;
+        await using var heartbeat = time.CreateTimer(_ => outbox.Writer.TryWrite(RemoteJobFrame.Of(FrameKind.Heartbeat)), null, beat, beat);
         try
         {
             while (!HasEnded)
                 await HandleAsync(await job.ReadAsync(cancellationToken), outbox.Writer, cancellationToken);
-            outbox.Writer.TryWrite(RemoteJobFrame.Of(RemoteJobFrameKind.Done));
+            outbox.Writer.TryWrite(RemoteJobFrame.Of(FrameKind.Done));
         }
         finally
         {
@@ -74,41 +69,37 @@ internal sealed class RemoteJobClient(RemoteCommand command, TransferredFiles fi
         await sending;
     }
 
-    private static async Task SendAsync(
-        RemoteJobFrameChannel job,
-        ChannelReader<RemoteJobFrame> outbox,
-        CancellationToken cancellationToken
-    )
+    private static async Task SendAsync(FrameChannel job, ChannelReader<RemoteJobFrame> outbox, CancellationToken cancellationToken)
     {
         await foreach (var frame in outbox.ReadAllAsync(cancellationToken))
             await job.WriteAsync(frame, cancellationToken);
     }
 
     private static async Task AnswerAsync(int question, Task<string?> line, ChannelWriter<RemoteJobFrame> outbox) =>
-        outbox.TryWrite(RemoteJobFrame.Of(RemoteJobFrameKind.Answer, $"{question} {await line}"));
+        outbox.TryWrite(RemoteJobFrame.Of(FrameKind.Answer, $"{question} {await line}"));
 
-    private async Task StartAsync(RemoteJobFrameChannel job, CancellationToken cancellationToken)
+    private async Task StartAsync(FrameChannel job, CancellationToken cancellationToken)
     {
         var keys = await FileKeysAsync(job, cancellationToken);
         if (files.Inputs.Count > 0)
-            await streams.Error.WriteLineAsync($"sending {NameListFormatter.Of(files.Inputs.Select(file => file.Path))}");
+            await streams.Error.WriteLineAsync($"sending {NameList.Of(files.Inputs.Select(file => file.Path))}");
         foreach (var (name, path) in files.Inputs)
             await job.SendFileAsync(name, path, cancellationToken);
-        await job.WriteAllAsync(RemoteJobFrame.Split(RemoteJobFrameKind.Input, Encoding.UTF8.GetBytes(keys ?? "")), cancellationToken);
+        await job.WriteAllAsync(RemoteJobFrame.Split(FrameKind.Input, Encoding.UTF8.GetBytes(keys ?? "")), cancellationToken);
         cancellationToken.ThrowIfCancellationRequested();
         IsStarted = true;
-        await job.WriteAsync(Request(RemoteJobFrameKind.Start, files.ArgumentsIn(_directory)), CancellationToken.None);
+        await job.WriteAsync(Request(FrameKind.Start, files.ArgumentsIn(_directory)), CancellationToken.None);
     }
 
-    private RemoteJobFrame Request(RemoteJobFrameKind kind, IReadOnlyList<string> arguments)
+    private RemoteJobFrame Request(FrameKind kind, IReadOnlyList<string> arguments)
     {
-        var (zone, hasResult) = (time.LocalTimeZone.Id, command.HasResult && kind == RemoteJobFrameKind.Start);
+        var (zone, hasResult) = (time.LocalTimeZone.Id, command.HasResult && kind == FrameKind.Start);
         var request = new RemoteJobRequest(arguments, streams.IsTerminal, command.Continues, hasResult, zone, time.GetLocalNow().Offset);
         return RemoteJobFrame.Of(kind, request, RemoteJobJson.Default.RemoteJobRequest);
     }
 
     /// <summary>Decrypts the backup's per-file keys for the node. The recovery key stays on the workstation.</summary>
-    private async Task<string?> FileKeysAsync(RemoteJobFrameChannel job, CancellationToken cancellationToken)
+    private async Task<string?> FileKeysAsync(FrameChannel job, CancellationToken cancellationToken)
     {
         try
         {
@@ -119,20 +110,20 @@ internal sealed class RemoteJobClient(RemoteCommand command, TransferredFiles fi
         }
         catch (CpctlException)
         {
-            await job.WriteAsync(RemoteJobFrame.Of(RemoteJobFrameKind.Done), cancellationToken);
+            await job.WriteAsync(RemoteJobFrame.Of(FrameKind.Done), cancellationToken);
             throw;
         }
     }
 
-    private async Task<string> QueryAsync(RemoteJobFrameChannel job, IReadOnlyList<string> arguments, string input, CancellationToken token)
+    private async Task<string> QueryAsync(FrameChannel job, IReadOnlyList<string> arguments, string input, CancellationToken token)
     {
-        await job.WriteAllAsync(RemoteJobFrame.Split(RemoteJobFrameKind.Input, Encoding.UTF8.GetBytes(input)), token);
-        await job.WriteAsync(Request(RemoteJobFrameKind.Query, arguments), token);
+        await job.WriteAllAsync(RemoteJobFrame.Split(FrameKind.Input, Encoding.UTF8.GetBytes(input)), token);
+        await job.WriteAsync(Request(FrameKind.Query, arguments), token);
         List<byte> output = [];
         List<byte> error = [];
         var frame = await job.ReadAsync(token);
-        for (; frame.Kind != RemoteJobFrameKind.Exit; frame = await job.ReadAsync(token))
-            (frame.Kind == RemoteJobFrameKind.Output ? output : error).AddRange(frame.Payload);
+        for (; frame.Kind != FrameKind.Exit; frame = await job.ReadAsync(token))
+            (frame.Kind == FrameKind.Output ? output : error).AddRange(frame.Payload);
         var result = new RemoteScriptResult(
             frame.Number,
             Encoding.UTF8.GetString(output.ToArray()),
@@ -145,38 +136,38 @@ internal sealed class RemoteJobClient(RemoteCommand command, TransferredFiles fi
     {
         switch (frame.Kind)
         {
-            case RemoteJobFrameKind.Output when command.ReturnsKubeconfig:
+            case FrameKind.Output when command.ReturnsKubeconfig:
                 _kubeconfig.AddRange(frame.Payload);
                 _received++;
                 break;
-            case RemoteJobFrameKind.Output when files.IsResultOnOutput && !streams.OutIsTerminal:
+            case FrameKind.Output when files.IsResultOnOutput && !streams.OutIsTerminal:
                 await _bytes.Value.WriteAsync(frame.Payload, cancellationToken);
                 _received++;
                 break;
-            case RemoteJobFrameKind.Output or RemoteJobFrameKind.Error:
-                var (decoder, writer) = frame.Kind == RemoteJobFrameKind.Output ? (_output, streams.Out) : (_error, streams.Error);
+            case FrameKind.Output or FrameKind.Error:
+                var (decoder, writer) = frame.Kind == FrameKind.Output ? (_output, streams.Out) : (_error, streams.Error);
                 var letters = new char[Encoding.UTF8.GetMaxCharCount(frame.Payload.Length)];
                 var text = new string(letters, 0, decoder.GetChars(frame.Payload, 0, frame.Payload.Length, letters, 0));
                 await writer.WriteAsync(files.Localize(text, _directory));
                 _received++;
                 break;
-            case RemoteJobFrameKind.Question when streams.IsTerminal:
+            case FrameKind.Question when streams.IsTerminal:
                 // After a reconnection the remote command repeats its prompt, so reuse the line that the user is typing or has typed.
                 if (!_answers.TryGetValue(frame.Number, out var line))
                     _answers[frame.Number] = line = Task.Run(() => streams.In.ReadLine(), cancellationToken);
                 _ = AnswerAsync(frame.Number, line, outbox);
                 break;
-            case RemoteJobFrameKind.Question:
+            case FrameKind.Question:
                 throw new CpctlException(
                     Api.Contract.ExitCode.BadInput,
                     "the command waits for a confirmation",
                     "it began in a terminal, and standard input is none",
                     "Run the same command in a terminal."
                 );
-            case RemoteJobFrameKind.File or RemoteJobFrameKind.Data:
+            case FrameKind.File or FrameKind.Data:
                 files.Receive(frame);
                 break;
-            case RemoteJobFrameKind.Exit:
+            case FrameKind.Exit:
                 if (_kubeconfig.Count > 0)
                     await streams.Out.WriteAsync(TransferredFiles.Rebuilt(Encoding.UTF8.GetString(_kubeconfig.ToArray())));
                 files.KeepResult();

@@ -134,10 +134,10 @@ public sealed class SshTransport(HostsFile file, SshOptions options, TimeProvide
     /// <summary>
     /// Throws if the host belongs to another cluster. A matching CA or endpoint is enough, because either may have changed.
     /// </summary>
-    private void RequireOwn(HostInspectionResult facts)
+    private void RequireOwn(HostSurveyResult facts)
     {
-        var known = CopiedCredentialValidator.Authorities(Cluster?.AuthorityPem).Select(CaPublicKeyPin.Of).ToList();
-        var held = facts.Authorities.Select(CaPublicKeyPin.Of).ToList();
+        var known = RemoteCredentialCheck.Authorities(Cluster?.AuthorityPem).Select(AuthorityPin.Of).ToList();
+        var held = facts.Authorities.Select(AuthorityPin.Of).ToList();
         var hasOtherAuthority = known.Count > 0 && held.Count > 0 && !held.Exists(known.Contains);
         if (hasOtherAuthority && !Cluster!.Endpoints.Any(url => $"{url.Host}:{url.Port}" == facts["endpoint"]))
         {
@@ -152,12 +152,9 @@ public sealed class SshTransport(HostsFile file, SshOptions options, TimeProvide
 
     private string CopyOfCpctl(string id) => $"{Root}/{RemoteJobPaths.WorkPrefix}{id}/cpctl";
 
-    private async Task<HostInspectionResult> ProbeAsync(SshSession session, string id, CancellationToken cancellationToken)
+    private async Task<HostSurveyResult> ProbeAsync(SshSession session, string id, CancellationToken cancellationToken)
     {
         var probe = new RemoteScript(Probe, Root, $"{Root}/{RemoteJobPaths.Sockets}/{id}", CopyOfCpctl(id), RemoteJobRelay.Protocol);
-        return HostInspectionResult.Parse(
-            (await session.RunAsync(probe, cancellationToken)).OrThrow("examining the host"),
-            time.GetUtcNow()
-        );
+        return HostSurveyResult.Parse((await session.RunAsync(probe, cancellationToken)).OrThrow("examining the host"), time.GetUtcNow());
     }
 }

@@ -38,7 +38,7 @@ internal sealed class TransferredFiles(RemoteCommand command) : IDisposable
     {
         try
         {
-            return CopiedCredentialValidator.RebuildKubeconfig(kubeconfig, trusted: null).Text;
+            return RemoteCredentialCheck.RebuildKubeconfig(kubeconfig, trusted: null).Text;
         }
         catch (InvalidDataException e)
         {
@@ -71,7 +71,7 @@ internal sealed class TransferredFiles(RemoteCommand command) : IDisposable
 
         if (GivenResult is { } result)
         {
-            LocalSecretFileWriter.RequireAbsent(result);
+            LocalFiles.RequireAbsent(result);
             BeginResult(result);
             _names[command.Result!.Value] = $"{RemoteJobPaths.ResultFolder}/{Path.GetFileName(result)}";
         }
@@ -110,11 +110,11 @@ internal sealed class TransferredFiles(RemoteCommand command) : IDisposable
     /// <exception cref="CpctlException">The node sent a file that the command does not create (exit code 1).</exception>
     public void Receive(RemoteJobFrame frame)
     {
-        if (frame.Kind == RemoteJobFrameKind.Data && _target is not null)
+        if (frame.Kind == FrameKind.Data && _target is not null)
         {
             File.AppendAllBytes(_partial!, frame.Payload);
         }
-        else if (frame.Kind == RemoteJobFrameKind.File && command.HasResult && (GivenResult is not null || IsGenerated(frame.Text)))
+        else if (frame.Kind == FrameKind.File && command.HasResult && (GivenResult is not null || IsGenerated(frame.Text)))
         {
             _target = GivenResult ?? Path.GetFullPath(frame.Text);
             BeginResult(_target);
@@ -134,7 +134,7 @@ internal sealed class TransferredFiles(RemoteCommand command) : IDisposable
             File.WriteAllText(_partial!, Rebuilt(File.ReadAllText(_partial!)));
         using (var file = File.OpenWrite(_partial!))
             file.Flush(flushToDisk: true);
-        LocalSecretFileWriter.RequireAbsent(_target);
+        LocalFiles.RequireAbsent(_target);
         File.Move(_partial!, _target);
     }
 
@@ -183,7 +183,7 @@ internal sealed class TransferredFiles(RemoteCommand command) : IDisposable
             await using var source = given == "-" ? openInput() : File.OpenRead(given);
             if (given == "-" || !source.CanSeek)
             {
-                await using var copy = LocalSecretFileWriter.Create(path = Path.Combine(_copies.Value.FullName, $"{Inputs.Count}"));
+                await using var copy = LocalFiles.Create(path = Path.Combine(_copies.Value.FullName, $"{Inputs.Count}"));
                 await source.CopyToAsync(copy, cancellationToken);
             }
         }
@@ -206,7 +206,7 @@ internal sealed class TransferredFiles(RemoteCommand command) : IDisposable
     /// <summary>Returns the path of a copy of a cluster file with manifests inlined and no Hosts. Other files are not copied.</summary>
     private async Task<string> WithoutHostsAsync(string given, CancellationToken cancellationToken)
     {
-        if ((await ClusterConfigFileLoader.ReadChangesAsync(given, cancellationToken)).Hosts is null)
+        if ((await ConfigFile.ReadChangesAsync(given, cancellationToken)).Hosts is null)
             return given;
         var path = Path.Combine(_copies.Value.FullName, Path.GetFileName(given));
         var file = await ClusterFile.ReadAsync(given, cancellationToken);
@@ -220,6 +220,6 @@ internal sealed class TransferredFiles(RemoteCommand command) : IDisposable
         if (File.Exists(_partial))
             File.Delete(_partial);
         _partial = $"{target}.{RandomNumberGenerator.GetHexString(8, lowercase: true)}.partial";
-        LocalSecretFileWriter.Create(_partial).Dispose();
+        LocalFiles.Create(_partial).Dispose();
     }
 }

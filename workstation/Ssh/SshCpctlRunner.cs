@@ -36,12 +36,12 @@ public sealed class SshCpctlRunner(SshTarget target, SshOptions options, TimePro
     public async Task<int> FetchAsync(IReadOnlyList<string> arguments, string? file, CancellationToken cancellationToken)
     {
         if (file is not null)
-            LocalSecretFileWriter.RequireAbsent(file);
+            LocalFiles.RequireAbsent(file);
         var partial = $"{file ?? "cpctl"}.{RandomNumberGenerator.GetHexString(8, lowercase: true)}.partial";
         try
         {
             var head = new List<string>();
-            await using var stream = LocalSecretFileWriter.Create(partial);
+            await using var stream = LocalFiles.Create(partial);
             var script = new RemoteScript(CreateAndSend, arguments)
             {
                 OnOutput = line =>
@@ -61,7 +61,7 @@ public sealed class SshCpctlRunner(SshTarget target, SshOptions options, TimePro
                 throw new CpctlException(ExitCode.Failed, "the file arrived damaged", "its SHA-256 differs", "Run the command again.");
             stream.Close();
             file = Path.GetFullPath(file ?? $"cpctl-{Path.GetFileName(name).Replace("cpctl-", "", StringComparison.Ordinal)}");
-            LocalSecretFileWriter.RequireAbsent(file);
+            LocalFiles.RequireAbsent(file);
             File.Move(partial, file);
             await output.WriteLineAsync(file);
             return code;

@@ -21,14 +21,9 @@ public sealed class InitialConfigHostInspector(SshOptions ssh, TimeProvider time
     )
     {
         var entries = addresses.Select(SshTarget.Parse).Select(target => new HostEntry(target.Address, NodeRole.ControlPlane, target.User));
-        using var fleet = new RemoteHostGroup(
-            entries.DistinctBy(entry => entry.Address, StringComparer.OrdinalIgnoreCase),
-            ssh,
-            time,
-            progress
-        );
+        using var fleet = new Fleet(entries.DistinctBy(entry => entry.Address, StringComparer.OrdinalIgnoreCase), ssh, time, progress);
         await fleet.OpenAsync(locks: false, cancellationToken);
-        await RemoteHostGroup.EachAsync(fleet.Working, ExamineAsync, cancellationToken);
+        await Fleet.EachAsync(fleet.Working, ExamineAsync, cancellationToken);
         if (fleet.Hosts.FirstOrDefault(host => host.Failure is not null) is { Failure: { } failure } failed)
             throw new CpctlException(failure.Code, $"{failed.Label}: {failure.What}", failure.Why, failure.Remedy);
         NodeAddressSelector.Make(fleet.Hosts, new ControlPlaneSpec());
@@ -38,7 +33,7 @@ public sealed class InitialConfigHostInspector(SshOptions ssh, TimeProvider time
         {
             var printed = (await host.RunAsync(HostScripts.Named("environment"), cancellationToken)).OrThrow("examining the host");
             var values = new Dictionary<string, string>(host.Facts!.Values, StringComparer.Ordinal);
-            foreach (var (name, value) in HostInspectionResult.Parse(printed, time.GetUtcNow()).Values)
+            foreach (var (name, value) in HostSurveyResult.Parse(printed, time.GetUtcNow()).Values)
                 values[name] = value;
             host.Facts = host.Facts with { Values = values };
         }

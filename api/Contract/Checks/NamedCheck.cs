@@ -13,6 +13,5 @@ public abstract class NamedCheck<TSubject>(string name, string description)
     public Func<TSubject, bool> AppliesTo { get; init; } = _ => true;
 
     /// <summary>Returns the findings with their Check property set to this check's name.</summary>
-    public IReadOnlyList<CheckFinding> Named(IEnumerable<CheckFinding> findings) =>
-        [.. findings.Select(finding => finding with { Check = Name })];
+    public IReadOnlyList<Finding> Named(IEnumerable<Finding> findings) => [.. findings.Select(finding => finding with { Check = Name })];
 }

@@ -53,8 +53,7 @@ public static class ClusterConfigReader
         };
 
     /// <param name="document">A document whose root is a mapping.</param>
-    internal static ClusterConfigResult Read(ParsedYamlDocument document, string fileName) =>
-        new ConfigDocumentValidator(document, fileName).Run();
+    internal static ClusterConfigResult Read(ParsedYamlDocument document, string fileName) => new DocumentCheck(document, fileName).Run();
 
     private static string? KindOf(ParsedYamlDocument document) => (document.Root as JsonObject)?["kind"]?.ToString();
 
@@ -64,7 +63,7 @@ public static class ClusterConfigReader
             [new ConfigProblem("", what, why, "docs/configuration.md shows a complete example.") { File = fileName, Position = position }]
         );
 
-    private sealed class ConfigDocumentValidator(ParsedYamlDocument document, string fileName)
+    private sealed class DocumentCheck(ParsedYamlDocument document, string fileName)
     {
         /// <summary>The number of preceding characters that a message quotes to locate an unexpected character.</summary>
         private const int QuotedLength = 30;
@@ -223,9 +222,7 @@ public static class ClusterConfigReader
             var point = Rune.TryGetRuneAt(text, index, out var rune) ? rune.Value : text[index];
             return $", and there is U+{point:X4} "
                 + $"{(index == 0 ? "at its beginning" : $"after \"{text[Math.Max(0, index - QuotedLength)..index]}\"")}, which is "
-                + (
-                    UntrustedTextEscaper.TryFindHidden(text, out _, out var hidden) && hidden == index ? "invisible" : "not an ASCII letter"
-                );
+                + (EscapedText.TryFindHidden(text, out _, out var hidden) && hidden == index ? "invisible" : "not an ASCII letter");
         }
     }
 }

@@ -63,6 +63,6 @@ public static class CrdCatalog
         using var stream = typeof(ControlPlane).Assembly.GetManifestResourceStream(file)
             ?? throw new InvalidOperationException($"The file {file} is not embedded.");
         using var reader = new StreamReader(stream);
-        return YamlJsonConverter.Read(reader.ReadToEnd())!.AsObject();
+        return Yaml.Read(reader.ReadToEnd())!.AsObject();
     }
 }

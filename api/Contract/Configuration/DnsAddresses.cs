@@ -22,7 +22,7 @@ public static class DnsAddresses
         var ofKubelets = (spec.Kubelet?.Configuration?["clusterDNS"] as JsonArray ?? [])
             .Select(text => IpRange.TryParseAddress(text?.ToString() ?? "", out var address) ? address : null)
             .OfType<IPAddress>();
-        foreach (var subnet in SubnetListParser.Of(spec.Networking.ServiceSubnet))
+        foreach (var subnet in Subnets.Of(spec.Networking.ServiceSubnet))
         {
             if (IpRange.TryParse(subnet, out var range))
                 yield return ofKubelets.FirstOrDefault(range.Contains) ?? range.AddressAt(ServiceIndex);

@@ -9,5 +9,5 @@ public static class EtcdPrefix
 
     /// <summary>Returns the spec's prefix with a leading slash and no trailing one; kube-apiserver treats all spellings alike.</summary>
     public static string Of(ControlPlaneSpec spec) =>
-        FlagNameNormalizer.TryGet(spec.ApiServer.ExtraArgs, "etcd-prefix", out var prefix) ? "/" + prefix.Trim('/') : Default;
+        FlagName.TryGet(spec.ApiServer.ExtraArgs, "etcd-prefix", out var prefix) ? "/" + prefix.Trim('/') : Default;
 }

@@ -51,7 +51,7 @@ public sealed record ControlPlaneNodeSpec
     public RebootRequest? Reboot { get; set; }
 
     /// <summary>The progress of the node's drain, set by the operator while it keeps the node cordoned; null otherwise.</summary>
-    public NodeDrainProgress? Drain { get; set; }
+    public NodeDrain? Drain { get; set; }
 
     /// <summary>
     /// The id of the restart, reboot or machine configuration that the operator has approved for this node. On a control-plane node, the
@@ -120,7 +120,7 @@ public sealed record RebootRequest
     public string? Configuration { get; set; }
 }
 
-public sealed record NodeDrainProgress
+public sealed record NodeDrain
 {
     public const string Evicting = "Evicting";
     public const string Blocked = "Blocked";

@@ -81,7 +81,7 @@ public sealed record ControlPlaneStatus
     public IReadOnlyDictionary<string, DateTimeOffset>? Rotated { get; set; }
 
     /// <summary>The state of backups; null if none are configured.</summary>
-    public BackupSummaryStatus? Backup { get; set; }
+    public BackupStatus? Backup { get; set; }
 
     /// <summary>The progress of the continuous backup of etcd; null without spec.backup.continuous.</summary>
     public ContinuousBackupStatus? ContinuousBackup { get; set; }

@@ -95,5 +95,5 @@ public static class EffectiveSpec
     public static string? DigestOf(string component, IEnumerable<string> images) =>
         images.FirstOrDefault(image => image.StartsWith(component + "@", StringComparison.Ordinal))?[component.Length..];
 
-    private static bool IsLaterImage(string image, string than) => IsLater(ImageTagParser.Of(image), ImageTagParser.Of(than));
+    private static bool IsLaterImage(string image, string than) => IsLater(ImageTag.Of(image), ImageTag.Of(than));
 }

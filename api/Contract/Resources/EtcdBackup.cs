@@ -110,7 +110,7 @@ public static class BackupPhases
     public const string Pruned = "Pruned";
 }
 
-public sealed record BackupSummaryStatus
+public sealed record BackupStatus
 {
     /// <summary>When the newest verified backup started. Later etcd writes are in no verified full backup.</summary>
     public DateTimeOffset? LastVerifiedAt { get; set; }

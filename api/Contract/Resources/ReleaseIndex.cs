@@ -18,11 +18,11 @@ public sealed record ReleaseIndex
     /// <summary>When clusters stop trusting this release index. It limits how long an attacker can withhold newer ones.</summary>
     public DateTimeOffset? Expires { get; set; }
 
-    public IReadOnlyList<ReleaseIndexEntry> Releases { get; set; } = [];
+    public IReadOnlyList<Release> Releases { get; set; } = [];
 }
 
 /// <summary>A set of Kubernetes, etcd and cpctl versions that are installed together.</summary>
-public sealed record ReleaseIndexEntry
+public sealed record Release
 {
     /// <summary>The release's name, unique in the index.</summary>
     public string Name { get; set; } = "";

@@ -15,8 +15,8 @@ public sealed record UpdatesSpec
     /// <summary>The release channel from which updates are taken; releases of other channels are ignored.</summary>
     public string Channel { get; set; } = "stable";
 
-    /// <summary>Which releases the operator installs by itself, one of <see cref="AutomaticUpdateModes"/>.</summary>
-    public string Automatic { get; set; } = AutomaticUpdateModes.Patch;
+    /// <summary>Which releases the operator installs by itself, one of <see cref="AutomaticUpdates"/>.</summary>
+    public string Automatic { get; set; } = AutomaticUpdates.Patch;
 
     /// <summary>The maintenance windows in which updates may change nodes; empty for any time.</summary>
     public IReadOnlyList<UpdateWindow> Windows { get; set; } = [];
@@ -29,7 +29,7 @@ public sealed record UpdatesSpec
 }
 
 /// <summary>The values of spec.updates.automatic, which selects the releases that the operator installs by itself.</summary>
-public static class AutomaticUpdateModes
+public static class AutomaticUpdates
 {
     public const string None = "None";
     public const string Patch = "Patch";

@@ -45,7 +45,7 @@ public sealed record AvailableRelease
     /// <summary>The etcd version, in the format of spec.etcd.version.</summary>
     public string Etcd { get; set; } = "";
 
-    /// <summary>The cpctl version, from <see cref="ReleaseIndexEntry.Cpctl"/>.</summary>
+    /// <summary>The cpctl version, from <see cref="Release.Cpctl"/>.</summary>
     public string? Cpctl { get; set; }
 
     public IReadOnlyList<string> SecurityFixes { get; set; } = [];
@@ -74,7 +74,7 @@ public sealed record UpdateTarget
     /// <summary>The etcd version, in the format of spec.etcd.version.</summary>
     public string Etcd { get; set; } = "";
 
-    /// <summary>The pinned images, in the format of <see cref="ReleaseIndexEntry.Images"/>.</summary>
+    /// <summary>The pinned images, in the format of <see cref="Release.Images"/>.</summary>
     public IReadOnlyList<string> Images { get; set; } = [];
 
     /// <summary>The cpctl image, in the format of spec.images.cpctl; null leaves cpctl as it is.</summary>

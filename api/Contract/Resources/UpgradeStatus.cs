@@ -3,13 +3,13 @@ namespace Cpctl.Api.Contract.Resources;
 /// <summary>The latest upgrade rehearsal (a test on copied data) and trial (a reversible upgrade). Each is patched separately.</summary>
 public sealed record UpgradeStatus
 {
-    public UpgradeRehearsalStatus? Rehearsal { get; set; }
+    public RehearsalStatus? Rehearsal { get; set; }
 
     public UpgradeTrialStatus? Trial { get; set; }
 }
 
 /// <summary>The result of running a new release on a copy of the cluster's data.</summary>
-public sealed record UpgradeRehearsalStatus
+public sealed record RehearsalStatus
 {
     public string Version { get; set; } = "";
 
@@ -18,7 +18,7 @@ public sealed record UpgradeRehearsalStatus
     /// <summary>A hash of the control-plane components' settings and images that the rehearsal (a test on copied data) ran with.</summary>
     public string? SpecHash { get; set; }
 
-    /// <summary>One of <see cref="UpgradeRehearsalPhases"/>.</summary>
+    /// <summary>One of <see cref="RehearsalPhases"/>.</summary>
     public string Phase { get; set; } = "";
 
     public string? Node { get; set; }
@@ -29,11 +29,11 @@ public sealed record UpgradeRehearsalStatus
 
     public string? Message { get; set; }
 
-    public IReadOnlyList<UpgradeRehearsalFinding> Findings { get; set; } = [];
+    public IReadOnlyList<RehearsalFinding> Findings { get; set; } = [];
 }
 
 /// <summary>A difference between the new and the current release, found by running the new release on a copy of the data.</summary>
-public sealed record UpgradeRehearsalFinding
+public sealed record RehearsalFinding
 {
     public string Kind { get; set; } = "";
 
@@ -45,7 +45,7 @@ public sealed record UpgradeRehearsalFinding
     public string Message { get; set; } = "";
 }
 
-public static class UpgradeRehearsalPhases
+public static class RehearsalPhases
 {
     public const string Running = "Running";
     public const string Passed = "Passed";

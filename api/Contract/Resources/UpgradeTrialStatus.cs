@@ -12,7 +12,7 @@ public sealed record UpgradeTrialStatus
     /// <summary>The minor version that the new control plane emulates, such as 1.33. It is that of <see cref="From"/>.</summary>
     public string EmulatedVersion { get; set; } = "";
 
-    /// <summary>One of <see cref="UpgradeTrialPhases"/>.</summary>
+    /// <summary>One of <see cref="TrialPhases"/>.</summary>
     public string Phase { get; set; } = "";
 
     public DateTimeOffset? StartedAt { get; set; }
@@ -37,7 +37,7 @@ public sealed record UpgradeTrialStatus
     public bool Rejected { get; set; }
 }
 
-public static class UpgradeTrialPhases
+public static class TrialPhases
 {
     public const string RollingOut = "RollingOut";
     public const string Running = "Running";
@@ -49,8 +49,8 @@ public static class UpgradeTrialPhases
     extension(UpgradeTrialStatus trial)
     {
         /// <summary>Whether the upgrade trial is still undecided: neither made final (committed) nor undone.</summary>
-        public bool IsOpen => trial.Phase is UpgradeTrialPhases.RollingOut or UpgradeTrialPhases.Running;
+        public bool IsOpen => trial.Phase is TrialPhases.RollingOut or TrialPhases.Running;
 
-        public bool IsCommitted => trial.Phase is UpgradeTrialPhases.Committing or UpgradeTrialPhases.Committed;
+        public bool IsCommitted => trial.Phase is TrialPhases.Committing or TrialPhases.Committed;
     }
 }

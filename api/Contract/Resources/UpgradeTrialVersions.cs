@@ -54,7 +54,7 @@ public static class UpgradeTrialVersions
             Version = release,
             Etcd = spec.Etcd.WithVersionOfUpdate(etcd),
             Kubelet =
-                spec.Kubelet is { Source: { Image: { } named } source } kubelet && IsNewerMinor(ImageTagParser.Of(named), release)
+                spec.Kubelet is { Source: { Image: { } named } source } kubelet && IsNewerMinor(ImageTag.Of(named), release)
                     ? kubelet with
                     {
                         Source = source with { Image = Tagged(named, release) },
@@ -71,7 +71,7 @@ public static class UpgradeTrialVersions
         };
 
         static string? Tagged(string? image, string version) =>
-            image is not null && EffectiveSpec.IsLater(ImageTagParser.Of(image), version) ? ImageTagParser.With(image, version) : image;
+            image is not null && EffectiveSpec.IsLater(ImageTag.Of(image), version) ? ImageTag.With(image, version) : image;
     }
 
     /// <summary>Turns v1.33.4 into 1.33.</summary>

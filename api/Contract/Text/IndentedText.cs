@@ -6,5 +6,5 @@ namespace Cpctl.Api.Contract.Text;
 public readonly struct IndentedText(string text, int indent)
 {
     public string Text { get; } =
-        UntrustedTextEscaper.OfLines(text.ReplaceLineEndings("\n")).Replace("\n", "\n" + new string(' ', indent), StringComparison.Ordinal);
+        EscapedText.OfLines(text.ReplaceLineEndings("\n")).Replace("\n", "\n" + new string(' ', indent), StringComparison.Ordinal);
 }

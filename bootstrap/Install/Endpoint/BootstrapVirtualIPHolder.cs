@@ -61,7 +61,7 @@ public sealed class BootstrapVirtualIPHolder : IAsyncDisposable
         string? said = null;
 
         // Hold the virtual IP until the first revision is applied. The agent can take it over only then, because it needs the node's etcd.
-        while (!installation.Journal.IsDone(BootstrapPhaseNames.Revision))
+        while (!installation.Journal.IsDone(PhaseNames.Revision))
         {
             var problem = isHere ? null : await address.FindProblemAsync(cancellationToken);
             try

@@ -13,6 +13,6 @@ internal static class EndpointConflictResolver
     public static bool HasPrecedence(X509Certificate2 ours, X509Certificate2 theirs)
     {
         var age = ours.NotBefore.CompareTo(theirs.NotBefore);
-        return age != 0 ? age < 0 : string.CompareOrdinal(CaPublicKeyPin.Of(ours).Value, CaPublicKeyPin.Of(theirs).Value) < 0;
+        return age != 0 ? age < 0 : string.CompareOrdinal(AuthorityPin.Of(ours).Value, AuthorityPin.Of(theirs).Value) < 0;
     }
 }

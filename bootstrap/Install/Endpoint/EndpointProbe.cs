@@ -19,7 +19,7 @@ internal static class EndpointProbe
         try
         {
             var presented = await PinnedCaFetcher.PresentedChainAsync(host, port, Limit, cancellationToken);
-            return presented.LastOrDefault(CaBundleParser.IsAuthority) ?? presented.FirstOrDefault();
+            return presented.LastOrDefault(AuthorityBundle.IsAuthority) ?? presented.FirstOrDefault();
         }
         catch (CpctlException e) when (e.Code == ExitCode.Unreachable)
         {

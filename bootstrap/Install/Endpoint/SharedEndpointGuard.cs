@@ -36,7 +36,7 @@ public sealed class SharedEndpointGuard(InstallContext installation, IApiServerP
         throw new CpctlException(
             ExitCode.Refused,
             $"a cluster is already served at {endpoint}",
-            $"the server there presents a certificate of the CA {CaPublicKeyPin.Of(authority)} ({authority.Subject})",
+            $"the server there presents a certificate of the CA {AuthorityPin.Of(authority)} ({authority.Subject})",
             "To join this machine to that cluster, run `cpctl token create` on one of its nodes: it prints the join command. "
                 + "To create a separate cluster, set another spec.controlPlaneEndpoint."
         );
@@ -58,14 +58,8 @@ public sealed class SharedEndpointGuard(InstallContext installation, IApiServerP
         )
         {
             using var theirs = check;
-            if (
-                theirs is null
-                || CaPublicKeyPin.Of(theirs) == CaPublicKeyPin.Of(ours)
-                || EndpointConflictResolver.HasPrecedence(ours, theirs)
-            )
-            {
+            if (theirs is null || AuthorityPin.Of(theirs) == AuthorityPin.Of(ours) || EndpointConflictResolver.HasPrecedence(ours, theirs))
                 continue;
-            }
             var stop = new StaticPodStopper(installation.Cri, installation.Node.Name, installation.Polling);
             await new EndpointConflictAborter(installation.Paths, slots, stop, installation.Archive).RunAsync(report, cancellationToken);
             throw Lost(theirs);
@@ -110,7 +104,7 @@ public sealed class SharedEndpointGuard(InstallContext installation, IApiServerP
         new(
             ExitCode.Refused,
             $"another bootstrap won {installation.Endpoint}",
-            $"the server there presents a certificate of the CA {CaPublicKeyPin.Of(theirs)}, which is older than this node's CA",
+            $"the server there presents a certificate of the CA {AuthorityPin.Of(theirs)}, which is older than this node's CA",
             "Run `cpctl reset --yes` on this node, then join it with the command that the other node printed. "
                 + "`cpctl token create` there prints a new one."
         );

@@ -11,7 +11,7 @@ public sealed class ApiServerPhase(InstallContext installation, IApiServerPortSw
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
 
-    public string Name => BootstrapPhaseNames.ApiServer;
+    public string Name => PhaseNames.ApiServer;
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
@@ -27,7 +27,7 @@ public sealed class ApiServerPhase(InstallContext installation, IApiServerPortSw
             await slots.RedirectAsync(FirstNodeFiles.SlotPort, cancellationToken);
         }
 
-        installation.Api = LocalApiServerAccess.Connect(installation.Paths, installation.Time);
+        installation.Api = LocalApi.Connect(installation.Paths, installation.Time);
         await installation
             .Wait(ComponentNames.ApiServer)
             .UntilAsync(
@@ -50,6 +50,6 @@ public sealed class ApiServerPhase(InstallContext installation, IApiServerPortSw
     /// </summary>
     private Task<string?> FaultAsync(CancellationToken cancellationToken) =>
         installation is { Record.Restored: null, Signers.Encryption.KmsEndpoints.Count: 0 }
-            ? LocalApiServerAccess.StorageFaultAsync(installation.Api, cancellationToken)
-            : LocalApiServerAccess.FaultForAdministratorAsync(installation.Api, cancellationToken);
+            ? LocalApi.StorageFaultAsync(installation.Api, cancellationToken)
+            : LocalApi.FaultForAdministratorAsync(installation.Api, cancellationToken);
 }

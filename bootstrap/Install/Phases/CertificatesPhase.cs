@@ -10,18 +10,17 @@ namespace Cpctl.Bootstrap.Install.Phases;
 /// <summary>Creates the cluster's CAs and keys, this node's identity, and all of the node's certificates and kubeconfigs.</summary>
 public sealed class CertificatesPhase(InstallContext installation) : IPhase
 {
-    public string Name => BootstrapPhaseNames.Certificates;
+    public string Name => PhaseNames.Certificates;
 
     public Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
         var paths = installation.Paths;
         progress.Report("signers");
-        var signers = ClusterKeySet.TryLoad(paths)
-            ?? ClusterKeySet.Create(installation.PkiSettings, installation.Provided, installation.Time);
+        var signers = SignerSet.TryLoad(paths) ?? SignerSet.Create(installation.PkiSettings, installation.Provided, installation.Time);
         signers.Save(paths);
         using (SealingKey.LoadOrCreate(paths))
         {
-            // The call above creates the key pair with which this node receives encrypted CA keys. CreateApiObjectsPhase later only reads
+            // The call above creates the key pair with which this node receives encrypted CA keys. ObjectsPhase later only reads
             // it.
         }
 
@@ -35,11 +34,11 @@ public sealed class CertificatesPhase(InstallContext installation) : IPhase
         )
         {
             SecondIp = installation.Record.SecondIp,
-            ResolverFile = HostResolvConfChecker.KubeletFile(paths),
+            ResolverFile = HostResolvConf.KubeletFile(paths),
         };
         identity.Save(paths);
         progress.Report("certificates and kubeconfigs");
-        NodeCredentialWriter.EnsureControlPlane(signers, installation.PkiSettings, identity, paths, installation.Time);
+        NodeCredentials.EnsureControlPlane(signers, installation.PkiSettings, identity, paths, installation.Time);
         installation.Signers = signers;
         installation.Identity = identity;
         return Task.CompletedTask;

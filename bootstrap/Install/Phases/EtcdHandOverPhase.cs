@@ -15,7 +15,7 @@ public sealed class EtcdHandOverPhase(InstallContext installation) : IPhase
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
 
-    public string Name => BootstrapPhaseNames.HandOver;
+    public string Name => PhaseNames.HandOver;
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {

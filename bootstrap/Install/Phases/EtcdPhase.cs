@@ -18,7 +18,7 @@ public sealed class EtcdPhase(InstallContext installation) : IPhase, IAsyncDispo
     private readonly CancellationTokenSource _ended = new();
     private Task _handingOver = Task.CompletedTask;
 
-    public string Name => BootstrapPhaseNames.Etcd;
+    public string Name => PhaseNames.Etcd;
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {

@@ -19,7 +19,7 @@ namespace Cpctl.Bootstrap.Install.Phases;
 /// </summary>
 public sealed class KubeletPhase(InstallContext installation) : IPhase
 {
-    public string Name => BootstrapPhaseNames.Kubelet;
+    public string Name => PhaseNames.Kubelet;
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
@@ -41,7 +41,7 @@ public sealed class KubeletPhase(InstallContext installation) : IPhase
         var facts = new ClusterRenderInputs(installation.Identity.ClusterId, installation.Endpoint, spec.Images.Cpctl!);
         installation.PullFailures = await new ImagePrePuller(installation.Host, installation.Cri, paths).PullAsync(
             spec.Images.Pause,
-            ComponentImages.All(spec, facts),
+            Images.All(spec, facts),
             progress,
             cancellationToken
         );
@@ -89,6 +89,6 @@ public sealed class KubeletPhase(InstallContext installation) : IPhase
     }
 
     /// <summary>The KMS keys of a restored cluster, which its first API server needs to decrypt Secrets. Null without a KMS.</summary>
-    private static ClusterKeysStatus? KmsKeys(ClusterKeySet signers) =>
-        signers.Encryption.KmsEndpoints.Count == 0 ? null : KeysStatusBuilder.Describe(signers, [RotationTargetNames.Encryption]);
+    private static ClusterKeysStatus? KmsKeys(SignerSet signers) =>
+        signers.Encryption.KmsEndpoints.Count == 0 ? null : KeysStatusBuilder.Describe(signers, [RotationName.Encryption]);
 }

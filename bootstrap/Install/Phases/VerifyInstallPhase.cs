@@ -10,7 +10,7 @@ public sealed class VerifyInstallPhase(InstallContext installation, SharedEndpoi
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(1);
 
-    public string Name => BootstrapPhaseNames.Done;
+    public string Name => PhaseNames.Done;
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
@@ -19,7 +19,7 @@ public sealed class VerifyInstallPhase(InstallContext installation, SharedEndpoi
             .UntilAsync(
                 "the API server to be ready",
                 Limit,
-                token => LocalApiServerAccess.FaultAsync(installation.Api, token),
+                token => LocalApi.FaultAsync(installation.Api, token),
                 progress.Report,
                 "Check `cpctl status`.",
                 cancellationToken

@@ -9,7 +9,7 @@ public sealed class WaitForAgentPhase(InstallContext installation) : IPhase
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(3);
 
-    public string Name => BootstrapPhaseNames.Agent;
+    public string Name => PhaseNames.Agent;
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {

@@ -12,7 +12,7 @@ public sealed class WaitForFirstRevisionPhase(InstallContext installation) : IPh
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(10);
 
-    public string Name => BootstrapPhaseNames.Revision;
+    public string Name => PhaseNames.Revision;
 
     public Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken) =>
         installation

@@ -18,16 +18,16 @@ internal sealed class CertificatesPhase(JoinContext joining) : IPhase
         var settings = PkiSettings.From(joining.ControlPlane.Spec, joining.Identity.Endpoint);
         if (joining.Signers is { } signers)
         {
-            NodeCredentialWriter.EnsureControlPlane(signers, settings, joining.Identity, joining.Paths, joining.Time);
+            NodeCredentials.EnsureControlPlane(signers, settings, joining.Identity, joining.Paths, joining.Time);
             return;
         }
 
         progress.Report("requesting the kubelet's certificates from the operator");
         var bundle = await AuthoritiesAsync(cancellationToken);
-        NodeCredentialWriter.EnsureWorkerFiles(bundle, settings, joining.Identity, joining.Paths);
+        NodeCredentials.EnsureWorkerFiles(bundle, settings, joining.Identity, joining.Paths);
         await new WorkerCertificateRenewer(joining.Api, joining.Paths, joining.Time).EnsureAllAsync(
             joining.Identity,
-            CaBundleParser.Read(bundle),
+            AuthorityBundle.Read(bundle),
             settings.KeyAlgorithm,
             settings.RenewBefore,
             cancellationToken
@@ -37,12 +37,7 @@ internal sealed class CertificatesPhase(JoinContext joining) : IPhase
     /// <summary>Fetches all CAs that the cluster trusts, not only the pinned one, because a rotation may be in progress.</summary>
     private async Task<string> AuthoritiesAsync(CancellationToken cancellationToken)
     {
-        var info = await joining.Api.TryGetAsync(
-            ResourceTypes.ConfigMaps,
-            ClusterInfoConfigMap.Namespace,
-            ClusterInfoConfigMap.Name,
-            cancellationToken
-        );
-        return ClusterInfoConfigMap.AuthoritiesOf(info) ?? joining.Authority.ExportCertificatePem() + "\n";
+        var info = await joining.Api.TryGetAsync(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name, cancellationToken);
+        return ClusterInfo.AuthoritiesOf(info) ?? joining.Authority.ExportCertificatePem() + "\n";
     }
 }

@@ -48,7 +48,7 @@ internal sealed class ClusterKeysPhase(JoinContext joining) : IPhase
         )
         {
             SecondIp = node.SecondIp,
-            ResolverFile = HostResolvConfChecker.KubeletFile(joining.Paths),
+            ResolverFile = HostResolvConf.KubeletFile(joining.Paths),
         };
         joining.Identity.Save(joining.Paths);
         if (joining.Signers is { } signers)
@@ -60,15 +60,15 @@ internal sealed class ClusterKeysPhase(JoinContext joining) : IPhase
     }
 
     /// <exception cref="CpctlException">The cluster's IP families need an address or a sysctl that this machine lacks.</exception>
-    private async Task<NodeNameAndAddress> WithSecondAddressAsync(IPhaseProgress progress, CancellationToken cancellationToken)
+    private async Task<NodeNaming> WithSecondAddressAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
         var spec = joining.ControlPlane.Spec;
         var node = joining.Input.Node.In(spec, joining.Host);
-        if (node.SecondIp is null && !SubnetListParser.IsDualStack(spec.Networking))
+        if (node.SecondIp is null && !Subnets.IsDualStack(spec.Networking))
             return node;
         await CheckAsync(
             [NodeAddressCheck.Definition, SysctlsCheck.Definition],
-            JoinPreflightInputBuilder.Subject(node, joining.IsWorker, joining.Paths) with
+            JoinPreflightInput.Subject(node, joining.IsWorker, joining.Paths) with
             {
                 Spec = spec,
             },
@@ -85,7 +85,7 @@ internal sealed class ClusterKeysPhase(JoinContext joining) : IPhase
             joining.ControlPlane.Status?.Upgrade?.Trial is not { IsOpen: true }
                 ? [CgroupDriverCheck.Definition, PodNetworkCheck.Definition]
                 : [CgroupDriverCheck.Definition, PodNetworkCheck.Definition, KubeletCheck.Definition],
-            JoinPreflightInputBuilder.Subject(joining.Input.Node, joining.IsWorker, joining.Paths) with
+            JoinPreflightInput.Subject(joining.Input.Node, joining.IsWorker, joining.Paths) with
             {
                 Spec = joining.ControlPlane.Spec,
                 KubernetesVersion = joining.ControlPlane.Spec.Version,
@@ -102,7 +102,7 @@ internal sealed class ClusterKeysPhase(JoinContext joining) : IPhase
             return;
         await CheckAsync(
             [KmsPluginCheck.Definition],
-            JoinPreflightInputBuilder.Subject(joining.Input.Node, joining.IsWorker, joining.Paths) with
+            JoinPreflightInput.Subject(joining.Input.Node, joining.IsWorker, joining.Paths) with
             {
                 KmsEndpoints = endpoints,
             },
@@ -150,7 +150,7 @@ internal sealed class ClusterKeysPhase(JoinContext joining) : IPhase
             if (joining.IsWorker)
                 return null;
             using var key = SealingKey.LoadOrCreate(joining.Staging.Paths);
-            joining.Signers = ClusterKeySet.TryLoad(joining.Paths)
+            joining.Signers = SignerSet.TryLoad(joining.Paths)
                 ?? await new SignersSecretStore(joining.Api).TryOpenAsync(
                     joining.Input.Node.Name,
                     key,
@@ -172,12 +172,7 @@ internal sealed class ClusterKeysPhase(JoinContext joining) : IPhase
     {
         if (joining.Signers is { } signers)
             return signers.ClusterId;
-        var info = await joining.Api.TryGetAsync(
-            ResourceTypes.ConfigMaps,
-            ClusterInfoConfigMap.Namespace,
-            ClusterInfoConfigMap.Name,
-            cancellationToken
-        );
+        var info = await joining.Api.TryGetAsync(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name, cancellationToken);
         return Guid.TryParse(info?.Data?.GetValueOrDefault("clusterId"), out var id)
             ? id
             : throw new CpctlException(
@@ -188,9 +183,9 @@ internal sealed class ClusterKeysPhase(JoinContext joining) : IPhase
             );
     }
 
-    private void Keep(ClusterKeySet signers)
+    private void Keep(SignerSet signers)
     {
-        if (!signers.Cluster.Trusted.Any(authority => CaPublicKeyPin.Of(authority.Certificate) == joining.Input.Pin))
+        if (!signers.Cluster.Trusted.Any(authority => AuthorityPin.Of(authority.Certificate) == joining.Input.Pin))
         {
             throw new CpctlException(
                 ExitCode.Refused,

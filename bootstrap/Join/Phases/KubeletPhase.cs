@@ -39,12 +39,12 @@ internal sealed class KubeletPhase(JoinContext joining, PhaseJournal journal) : 
         if ((joining.Input.RegistryCredentials ?? await ClustersCredentialsAsync(cancellationToken)) is { } credentials)
             new KubeletRegistryCredentials(joining.Paths, joining.Time).Add(credentials);
         await PutRegistriesInPlaceAsync(progress, cancellationToken);
-        var image = await CpctlImageSelector.OfClusterAsync(
+        var image = await CpctlImage.OfClusterAsync(
             joining.ControlPlane,
             joining.IsWorker,
             joining.Cri,
             BuildInfo.Version,
-            ReleasedCpctlImageLocator.OfThisProgram,
+            ReleasedImage.OfThisProgram,
             cancellationToken
         );
         joining.PullFailures = await new ImagePrePuller(joining.Host, joining.Cri, joining.Paths).PullAsync(
@@ -109,7 +109,7 @@ internal sealed class KubeletPhase(JoinContext joining, PhaseJournal journal) : 
         ).Merge();
         if (new ContainerdRegistryConfig(joining.Paths, joining.Time).Apply(registries).Problem is { } problem)
             progress.Warn(problem);
-        var subject = JoinPreflightInputBuilder.Subject(joining.Input.Node, joining.IsWorker, joining.Paths);
+        var subject = JoinPreflightInput.Subject(joining.Input.Node, joining.IsWorker, joining.Paths);
         var spec = joining.ControlPlane.Spec with { Registries = registries };
         var machine = new PreflightMachine(joining.Host, joining.Cri, joining.Time);
         foreach (var finding in await RegistryConfigPathCheck.Definition.RunAsync(subject with { Spec = spec }, machine, cancellationToken))
@@ -143,7 +143,7 @@ internal sealed class KubeletPhase(JoinContext joining, PhaseJournal journal) : 
     private Revision WorkerRevision(string cpctlImage)
     {
         var facts = new ClusterRenderInputs(joining.Identity.ClusterId, joining.Identity.Endpoint, cpctlImage);
-        var pool = NodePoolKubeletOverrides.Read(joining.Input.PoolKubelet);
+        var pool = PoolKubelet.Read(joining.Input.PoolKubelet);
         return Revision.After(null, RevisionRenderer.RenderWorker(joining.ControlPlane.Spec, facts, pool));
     }
 

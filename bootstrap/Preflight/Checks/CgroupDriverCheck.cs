@@ -20,16 +20,12 @@ internal static class CgroupDriverCheck
     public static PreflightCheck Definition { get; } =
         new(
             "cgroup-driver",
-            FindingSeverity.Error,
+            Severity.Error,
             "containerd and the kubelet use the same cgroup driver. If they differ, the control plane's containers restart again and again",
             RunAsync
         );
 
-    private static async Task<IReadOnlyList<CheckFinding>> RunAsync(
-        PreflightInput subject,
-        PreflightMachine machine,
-        CancellationToken token
-    )
+    private static async Task<IReadOnlyList<Finding>> RunAsync(PreflightInput subject, PreflightMachine machine, CancellationToken token)
     {
         if ((await machine.Cri.SettingsAsync(token)).UsesSystemdCgroups is not { } runtimeUsesSystemd)
             return [];
@@ -43,14 +39,14 @@ internal static class CgroupDriverCheck
     /// <param name="runtimeUsesSystemd">False for cgroupfs.</param>
     /// <param name="runtimeIsOld">True for containerd 1, which does not report its driver to the kubelet.</param>
     /// <param name="version">The Kubernetes version; null in a join, where it is not known yet.</param>
-    internal static IReadOnlyList<CheckFinding> Decide(string kubelet, bool runtimeUsesSystemd, bool runtimeIsOld, ReleaseVersion? version)
+    internal static IReadOnlyList<Finding> Decide(string kubelet, bool runtimeUsesSystemd, bool runtimeIsOld, ReleaseVersion? version)
     {
         var runtime = runtimeUsesSystemd ? "systemd" : "cgroupfs";
         if (kubelet == runtime || (!runtimeIsOld && (version is null || version >= AsksTheRuntime)))
             return [];
         return
         [
-            CheckFinding.Error(
+            Finding.Error(
                 $"containerd uses the cgroup driver {runtime}, and the kubelet {kubelet}",
                 kubelet == "systemd"
                     ? "Write containerd's complete configuration: "

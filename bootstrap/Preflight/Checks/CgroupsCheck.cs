@@ -17,17 +17,17 @@ internal static class CgroupsCheck
     public static PreflightCheck Definition { get; } =
         new(
             "cgroups",
-            FindingSeverity.Error,
+            Severity.Error,
             "the cgroup controllers cpu, cpuset, memory and pids are available; for Kubernetes 1.35 and later, with cgroup version 2",
             Run
         );
 
-    private static IEnumerable<CheckFinding> Run(PreflightInput subject, PreflightMachine machine)
+    private static IEnumerable<Finding> Run(PreflightInput subject, PreflightMachine machine)
     {
         var missing = Needed.Except(machine.Host.CgroupControllers).ToList();
         if (missing.Count > 0)
         {
-            yield return CheckFinding.Warning(
+            yield return Finding.Warning(
                 $"cgroup controllers are missing: {string.Join(", ", missing)}",
                 "Mount the cgroup file system, or enable the controllers on the kernel command line (cgroup_enable=memory)."
             );
@@ -39,7 +39,7 @@ internal static class CgroupsCheck
             ?? (ReleaseVersion.TryParse(subject.KubernetesVersion) is { } version && version >= FailsOnVersion1);
         if (isVersion1 && fails)
         {
-            yield return CheckFinding.Error(
+            yield return Finding.Error(
                 $"the machine uses cgroup version 1, with which the kubelet of {subject.KubernetesVersion} does not start",
                 "Boot with systemd.unified_cgroup_hierarchy=1 on the kernel command line, or set spec.kubelet.failCgroupV1 to false."
             );

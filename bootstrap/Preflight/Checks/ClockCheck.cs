@@ -18,18 +18,18 @@ internal static class ClockCheck
     internal static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(2);
 
     public static PreflightCheck Definition { get; } =
-        new("clock", FindingSeverity.Error, "the clock is right. `cpctl join` compares it with the cluster's", Run);
+        new("clock", Severity.Error, "the clock is right. `cpctl join` compares it with the cluster's", Run);
 
-    private static IEnumerable<CheckFinding> Run(PreflightInput subject, PreflightMachine machine)
+    private static IEnumerable<Finding> Run(PreflightInput subject, PreflightMachine machine)
     {
         var now = machine.Time.GetUtcNow();
         return now >= BuildInfo.BuiltAt
             ? []
             :
             [
-                CheckFinding.Error(
-                    $"the clock of this machine shows {ReadableTimeFormatter.Seconds(now)}, "
-                        + $"which is before the build time of cpctl ({ReadableTimeFormatter.Seconds(BuildInfo.BuiltAt)})",
+                Finding.Error(
+                    $"the clock of this machine shows {ReadableTime.Seconds(now)}, "
+                        + $"which is before the build time of cpctl ({ReadableTime.Seconds(BuildInfo.BuiltAt)})",
                     Remedy
                 ),
             ];
@@ -39,13 +39,12 @@ internal static class ClockCheck
     /// Compares this machine's clock with the time that the cluster to join reported. Passes if it reported none. The caller must have
     /// verified the cluster's identity.
     /// </summary>
-    public static IReadOnlyList<CheckFinding> Compare(DateTimeOffset now, DateTimeOffset? cluster) =>
+    public static IReadOnlyList<Finding> Compare(DateTimeOffset now, DateTimeOffset? cluster) =>
         cluster is { } theirs && (now - theirs).Duration() > Tolerance
             ?
             [
-                CheckFinding.Error(
-                    $"the clock of this machine shows {ReadableTimeFormatter.Seconds(now)}, that "
-                        + $"of the cluster {ReadableTimeFormatter.Seconds(theirs)}",
+                Finding.Error(
+                    $"the clock of this machine shows {ReadableTime.Seconds(now)}, that of the cluster {ReadableTime.Seconds(theirs)}",
                     Remedy
                 ),
             ]

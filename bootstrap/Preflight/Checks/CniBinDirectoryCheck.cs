@@ -14,16 +14,12 @@ internal static class CniBinDirectoryCheck
     public static PreflightCheck Definition { get; } =
         new(
             "network-plugins",
-            FindingSeverity.Warning,
+            Severity.Warning,
             "containerd looks for network plugins in `/opt/cni/bin`, where they install themselves, or one is configured already",
             RunAsync
         );
 
-    private static async Task<IReadOnlyList<CheckFinding>> RunAsync(
-        PreflightInput subject,
-        PreflightMachine machine,
-        CancellationToken token
-    )
+    private static async Task<IReadOnlyList<Finding>> RunAsync(PreflightInput subject, PreflightMachine machine, CancellationToken token)
     {
         // Don't warn if a CNI configuration exists: the user has then presumably installed the plugin binaries too.
         if (subject.Spec?.PodNetwork is not null || CniConfiguration.Files(subject.Paths).Any())
@@ -34,7 +30,7 @@ internal static class CniBinDirectoryCheck
             ? []
             :
             [
-                CheckFinding.Warning(
+                Finding.Warning(
                     $"containerd looks for network plugins in {string.Join(", ", folders)}, "
                         + $"and Flannel, Calico and Cilium install themselves in {Usual}",
                     $"In /etc/containerd/config.toml, set bin_dir = \"{Usual}\". Then run: systemctl restart containerd."

@@ -9,23 +9,19 @@ namespace Cpctl.Bootstrap.Preflight.Checks;
 internal static class ContainerRuntimeCheck
 {
     public static PreflightCheck Definition { get; } =
-        new("runtime", FindingSeverity.Error, "containerd runs, supports CRI v1 (1.6 or later), and is configured to start pods", RunAsync)
+        new("runtime", Severity.Error, "containerd runs, supports CRI v1 (1.6 or later), and is configured to start pods", RunAsync)
         {
             IsForAdoption = true,
         };
 
-    private static async Task<IReadOnlyList<CheckFinding>> RunAsync(
-        PreflightInput subject,
-        PreflightMachine machine,
-        CancellationToken token
-    )
+    private static async Task<IReadOnlyList<Finding>> RunAsync(PreflightInput subject, PreflightMachine machine, CancellationToken token)
     {
         var socket = subject.Paths.RuntimeSocket;
         if (!Path.Exists(socket))
         {
             return
             [
-                CheckFinding.Error(
+                Finding.Error(
                     $"containerd is not available: there is no socket at {socket}",
                     "Install and start containerd, 1.6 or newer, with your package manager. "
                         + "If the runtime listens elsewhere, add --cri-socket."
@@ -53,7 +49,7 @@ internal static class ContainerRuntimeCheck
         {
             return
             [
-                CheckFinding.Error(
+                Finding.Error(
                     $"containerd does not answer CRI v1: {e.Message}",
                     "Check `systemctl status containerd`. Version 1.6 or newer is required, "
                         + "and disabled_plugins in /etc/containerd/config.toml must not contain the CRI plugin."
@@ -62,11 +58,11 @@ internal static class ContainerRuntimeCheck
         }
     }
 
-    internal static IReadOnlyList<CheckFinding> TooOld(string containerd, string kubelet) =>
+    internal static IReadOnlyList<Finding> TooOld(string containerd, string kubelet) =>
         ReleaseVersion.TryParse(kubelet) is { Minor: >= SupportedReleases.NeedsContainerd2SinceKubernetesMinor }
             ?
             [
-                CheckFinding.Error(
+                Finding.Error(
                     $"containerd {containerd} is too old for the kubelet ({kubelet})",
                     "Install containerd 2.0 or newer. Kubernetes no longer supports containerd 1 in this release."
                 ),
@@ -77,8 +73,8 @@ internal static class ContainerRuntimeCheck
     /// The finding for a containerd runtime without runtime_type. A runtime table in the configuration replaces the default table, so this
     /// often happens when a user sets only SystemdCgroup there.
     /// </summary>
-    private static CheckFinding WithoutType(string runtime) =>
-        CheckFinding.Error(
+    private static Finding WithoutType(string runtime) =>
+        Finding.Error(
             $"containerd can't start pods: its configuration has no runtime_type for {runtime}",
             $"In /etc/containerd/config.toml, add runtime_type = \"io.containerd.runc.v2\" to the table of {runtime}, above its options. "
                 + "Or write the complete "

@@ -8,15 +8,15 @@ namespace Cpctl.Bootstrap.Preflight.Checks;
 internal static class CpctlImageCheck
 {
     public static PreflightCheck Definition { get; } =
-        new("cpctl-image", FindingSeverity.Error, "there is an image of cpctl's agent and operator", Run) { CanBeIgnored = false };
+        new("cpctl-image", Severity.Error, "there is an image of cpctl's agent and operator", Run) { CanBeIgnored = false };
 
     // Skip the check unless cpctl runs as root, because only root can list the node's images.
-    private static IEnumerable<CheckFinding> Run(PreflightInput subject, PreflightMachine machine) =>
+    private static IEnumerable<Finding> Run(PreflightInput subject, PreflightMachine machine) =>
         !machine.Host.IsRoot || subject.Spec is null or { Images.Cpctl.Length: > 0 }
             ? []
             :
             [
-                CheckFinding.Error(
+                Finding.Error(
                     "no image for cpctl's agent and operator: none is set, none was found in containerd, "
                         + "and only a release of cpctl knows a registry",
                     "Load the image (cpctl images load FILE) and run the same command again once containerd answers. "

@@ -11,9 +11,9 @@ internal static class DiskSpaceCheck
     internal const long MinimumBytes = 2L * 1024 * 1024 * 1024;
 
     public static PreflightCheck Definition { get; } =
-        new("disk-space", FindingSeverity.Error, "2 GiB are free for `/var/lib/cpctl` and `/var/lib/etcd`", Run);
+        new("disk-space", Severity.Error, "2 GiB are free for `/var/lib/cpctl` and `/var/lib/etcd`", Run);
 
-    private static IEnumerable<CheckFinding> Run(PreflightInput subject, PreflightMachine machine)
+    private static IEnumerable<Finding> Run(PreflightInput subject, PreflightMachine machine)
     {
         var folders = new List<string> { subject.Paths.StateDirectory };
         if (!subject.IsWorker)
@@ -21,7 +21,7 @@ internal static class DiskSpaceCheck
         return from folder in folders
             let free = machine.Host.FreeBytes(folder)
             where free < MinimumBytes
-            select CheckFinding.Error(
+            select Finding.Error(
                 $"{folder} has only {free / 1048576} MiB free",
                 $"Free at least {MinimumBytes / 1048576} MiB there, or mount a larger disk."
             );

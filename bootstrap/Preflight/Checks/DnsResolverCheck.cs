@@ -12,23 +12,21 @@ internal static class DnsResolverCheck
     public static PreflightCheck Definition { get; } =
         new(
             "resolver",
-            FindingSeverity.Warning,
+            Severity.Warning,
             "pods can use the DNS servers of `/etc/resolv.conf`. For those of systemd-resolved, cpctl configures the kubelet",
             Run
         );
 
-    private static IEnumerable<CheckFinding> Run(PreflightInput subject, PreflightMachine machine)
+    private static IEnumerable<Finding> Run(PreflightInput subject, PreflightMachine machine)
     {
         // Skip the DNS server check for a joining node, which does not know yet whether the cluster sets resolvConf.
         var unusable =
-            subject.Spec is { } spec && spec.Kubelet?.Configuration?["resolvConf"] is null
-                ? HostResolvConfChecker.Unusable(subject.Paths)
-                : [];
+            subject.Spec is { } spec && spec.Kubelet?.Configuration?["resolvConf"] is null ? HostResolvConf.Unusable(subject.Paths) : [];
         return unusable.Count == 0
             ? []
             :
             [
-                CheckFinding.Warning(
+                Finding.Warning(
                     $"/etc/resolv.conf names only {string.Join(", ", unusable)}, which pods cannot reach: "
                         + "the cluster's DNS would not resolve names outside the cluster",
                     "Write a file that names the DNS servers behind it, on every node, and set spec.kubelet.resolvConf to its path."

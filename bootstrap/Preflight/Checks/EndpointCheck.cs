@@ -13,16 +13,12 @@ internal static class EndpointCheck
     public static PreflightCheck Definition { get; } =
         new(
             "endpoint",
-            FindingSeverity.Error,
+            Severity.Error,
             "the host name in `spec.controlPlaneEndpoint` resolves; with `cpctl preflight --join`, the endpoint answers",
             RunAsync
         );
 
-    private static async Task<IReadOnlyList<CheckFinding>> RunAsync(
-        PreflightInput subject,
-        PreflightMachine machine,
-        CancellationToken token
-    )
+    private static async Task<IReadOnlyList<Finding>> RunAsync(PreflightInput subject, PreflightMachine machine, CancellationToken token)
     {
         var endpoint = subject.Endpoint ?? subject.Spec?.ControlPlaneEndpoint ?? "";
         if (!EndpointParser.TryParse(endpoint, out var name, out var port))
@@ -34,21 +30,18 @@ internal static class EndpointCheck
         {
             TcpConnectResult.UnknownName =>
             [
-                CheckFinding.Error(
+                Finding.Error(
                     $"{name}, the host name of the control plane's endpoint, does not resolve on this machine",
                     "Create a DNS record, or write a line with its address into /etc/hosts on every node."
                 ),
             ],
             TcpConnectResult.Refuses when isJoin =>
             [
-                CheckFinding.Error($"nothing listens at {endpoint}", "Check the address, and on a control-plane node `cpctl status`."),
+                Finding.Error($"nothing listens at {endpoint}", "Check the address, and on a control-plane node `cpctl status`."),
             ],
             TcpConnectResult.Silent when isJoin =>
             [
-                CheckFinding.Error(
-                    $"{endpoint} does not answer",
-                    $"Check the address, the network, and whether a firewall allows port {port}."
-                ),
+                Finding.Error($"{endpoint} does not answer", $"Check the address, the network, and whether a firewall allows port {port}."),
             ],
             _ => [],
         };

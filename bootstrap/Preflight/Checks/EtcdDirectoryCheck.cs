@@ -7,16 +7,16 @@ namespace Cpctl.Bootstrap.Preflight.Checks;
 internal static class EtcdDirectoryCheck
 {
     public static PreflightCheck Definition { get; } =
-        new("etcd-data", FindingSeverity.Harm, "etcd's data directory is empty", Run)
+        new("etcd-data", Severity.Harm, "etcd's data directory is empty", Run)
         {
             AppliesTo = subject => !subject.IsWorker && !subject.IsResumed,
             CanBeIgnored = false,
         };
 
-    private static IEnumerable<CheckFinding> Run(PreflightInput subject, PreflightMachine machine) =>
+    private static IEnumerable<Finding> Run(PreflightInput subject, PreflightMachine machine) =>
         from folder in new[] { subject.Paths.EtcdDataDirectory, subject.Paths.BootstrapEtcdDataDirectory }
         where Directory.Exists(folder) && Directory.EnumerateFileSystemEntries(folder).Any(entry => IsData(Path.GetFileName(entry)))
-        select CheckFinding.Harm(
+        select Finding.Harm(
             $"{folder} is not empty: it holds the data of an etcd member",
             $"If the data matters, move it away (mv {folder} {folder}.old). If this machine was a cpctl node, run `cpctl reset`."
         );

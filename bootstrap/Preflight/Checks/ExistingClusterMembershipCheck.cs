@@ -7,17 +7,17 @@ namespace Cpctl.Bootstrap.Preflight.Checks;
 internal static class ExistingClusterMembershipCheck
 {
     public static PreflightCheck Definition { get; } =
-        new("other-cluster", FindingSeverity.Harm, "the machine is not a node of cpctl already", Run)
+        new("other-cluster", Severity.Harm, "the machine is not a node of cpctl already", Run)
         {
             AppliesTo = subject => !subject.IsResumed,
             CanBeIgnored = false,
         };
 
-    private static IEnumerable<CheckFinding> Run(PreflightInput subject, PreflightMachine machine)
+    private static IEnumerable<Finding> Run(PreflightInput subject, PreflightMachine machine)
     {
         if (NodeIdentity.TryLoad(subject.Paths) is { } identity)
         {
-            yield return CheckFinding.Harm(
+            yield return Finding.Harm(
                 $"this machine is already node {identity.Name} of cluster {identity.ClusterId} ({identity.Endpoint})",
                 "To remove it from that cluster, run `cpctl reset` first."
             );

@@ -9,7 +9,7 @@ public static class FirewallCheck
     public static PreflightCheck Definition { get; } =
         new(
             "firewall",
-            FindingSeverity.Warning,
+            Severity.Warning,
             "firewalld or ufw, if one is active, allows the [ports](ports.md) that other machines connect to, and the traffic of pods",
             RunAsync
         )
@@ -18,9 +18,6 @@ public static class FirewallCheck
             IsForAdoption = true,
         };
 
-    private static async Task<IReadOnlyList<CheckFinding>> RunAsync(
-        PreflightInput subject,
-        PreflightMachine machine,
-        CancellationToken token
-    ) => [.. (await FirewallChange.FindAsync(subject, machine.Host, token)).Select(change => change.Finding)];
+    private static async Task<IReadOnlyList<Finding>> RunAsync(PreflightInput subject, PreflightMachine machine, CancellationToken token) =>
+        [.. (await FirewallChange.FindAsync(subject, machine.Host, token)).Select(change => change.Finding)];
 }

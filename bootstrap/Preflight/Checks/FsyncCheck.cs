@@ -12,12 +12,12 @@ public static class FsyncCheck
     public static readonly TimeSpan Advised = TimeSpan.FromMilliseconds(10);
 
     public static PreflightCheck Definition { get; } =
-        new("disk-latency", FindingSeverity.Warning, "an fsync under `/var/lib/etcd` takes less than 10 ms", Run)
+        new("disk-latency", Severity.Warning, "an fsync under `/var/lib/etcd` takes less than 10 ms", Run)
         {
             AppliesTo = subject => !subject.IsWorker,
         };
 
-    private static IEnumerable<CheckFinding> Run(PreflightInput subject, PreflightMachine machine)
+    private static IEnumerable<Finding> Run(PreflightInput subject, PreflightMachine machine)
     {
         if (!machine.Host.IsRoot)
             return [];
@@ -26,7 +26,7 @@ public static class FsyncCheck
             ? []
             :
             [
-                CheckFinding.Warning(
+                Finding.Warning(
                     string.Create(
                         CultureInfo.InvariantCulture,
                         $"the disk under {subject.Paths.EtcdDataDirectory} needs {latency.TotalMilliseconds:0.#} ms for an fsync; "

@@ -9,13 +9,9 @@ namespace Cpctl.Bootstrap.Preflight.Checks;
 internal static class ImagesCheck
 {
     public static PreflightCheck Definition { get; } =
-        new("images", FindingSeverity.Warning, "the images that the node needs are there; the others are pulled", RunAsync);
+        new("images", Severity.Warning, "the images that the node needs are there; the others are pulled", RunAsync);
 
-    private static async Task<IReadOnlyList<CheckFinding>> RunAsync(
-        PreflightInput subject,
-        PreflightMachine machine,
-        CancellationToken token
-    )
+    private static async Task<IReadOnlyList<Finding>> RunAsync(PreflightInput subject, PreflightMachine machine, CancellationToken token)
     {
         // Skip this check if the container runtime's socket is missing, because ContainerRuntimeCheck already reports that.
         if (!Path.Exists(subject.Paths.RuntimeSocket))
@@ -35,7 +31,7 @@ internal static class ImagesCheck
             ? []
             :
             [
-                CheckFinding.Warning(
+                Finding.Warning(
                     $"these images are not on this node and will be pulled: {string.Join(", ", missing)}",
                     "If no registry is reachable, load them first: cpctl images load FILE."
                 ),

@@ -13,7 +13,7 @@ internal static class KernelModulesCheck
     public static PreflightCheck Definition { get; } =
         new(
             "kernel-modules",
-            FindingSeverity.Warning,
+            Severity.Warning,
             "`br_netfilter` is loaded. Network plugins with a bridge, such as Flannel, need it for Services",
             Run
         )
@@ -21,12 +21,12 @@ internal static class KernelModulesCheck
             Fix = "loads it, now and at every boot (`/etc/modules-load.d/cpctl.conf`)",
         };
 
-    private static IEnumerable<CheckFinding> Run(PreflightInput subject, PreflightMachine machine) =>
-        RequiredKernelSettings.LacksBridgeFilter(subject.Paths)
+    private static IEnumerable<Finding> Run(PreflightInput subject, PreflightMachine machine) =>
+        KernelSettings.LacksBridgeFilter(subject.Paths)
             ?
             [
-                CheckFinding.Warning(
-                    $"the kernel module {RequiredKernelSettings.BridgeFilter} is not loaded: "
+                Finding.Warning(
+                    $"the kernel module {KernelSettings.BridgeFilter} is not loaded: "
                         + "with a plugin that uses a bridge, such as Flannel, some Services do not answer",
                     Remedy(new InstalledKernelModules(subject.Paths))
                 ),
@@ -34,6 +34,6 @@ internal static class KernelModulesCheck
             : [];
 
     private static string Remedy(InstalledKernelModules modules) =>
-        (modules.Missing(RequiredKernelSettings.BridgeFilter).Count == 0 ? "Run" : $"It is not installed. {modules.Remedy} Then run")
-        + $": modprobe {RequiredKernelSettings.BridgeFilter}. For every boot, write its name into {RequiredKernelSettings.ModulesFile}.";
+        (modules.Missing(KernelSettings.BridgeFilter).Count == 0 ? "Run" : $"It is not installed. {modules.Remedy} Then run")
+        + $": modprobe {KernelSettings.BridgeFilter}. For every boot, write its name into {KernelSettings.ModulesFile}.";
 }

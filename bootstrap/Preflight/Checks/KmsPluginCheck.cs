@@ -12,17 +12,13 @@ internal static class KmsPluginCheck
     public static PreflightCheck Definition { get; } =
         new(
             "kms-plugin",
-            FindingSeverity.Error,
+            Severity.Error,
             "the plugin of a [KMS](certificates.md#encrypt-with-a-kms) that encrypts Secrets answers, "
                 + "for `cpctl restore` and when a control-plane node joins",
             RunAsync
         );
 
-    private static async Task<IReadOnlyList<CheckFinding>> RunAsync(
-        PreflightInput subject,
-        PreflightMachine machine,
-        CancellationToken token
-    )
+    private static async Task<IReadOnlyList<Finding>> RunAsync(PreflightInput subject, PreflightMachine machine, CancellationToken token)
     {
         var plugins = await Task.WhenAll(subject.KmsEndpoints.Select(endpoint => KmsPluginProbe.ProbeAsync(endpoint, machine.Time, token)));
         return
@@ -30,7 +26,7 @@ internal static class KmsPluginCheck
             .. plugins
                 .Where(plugin => plugin.Problem is not null)
                 .Select(plugin =>
-                    CheckFinding.Error(
+                    Finding.Error(
                         $"a KMS encrypts the cluster's Secrets, and its plugin at {plugin.Endpoint} can't be used: {plugin.Problem}",
                         "Start the plugin on this machine, with access to the same KMS key. "
                             + "If a pod runs it, which can only start later, add `--ignore kms-plugin`."

@@ -12,12 +12,12 @@ internal static class KubeProxyCheck
     public static PreflightCheck Definition { get; } =
         new(
             "kube-proxy",
-            FindingSeverity.Error,
+            Severity.Error,
             "the kernel modules for `spec.kubeProxy.mode` are installed. Cloud images of RHEL 10 need the package `kernel-modules-extra`",
             Run
         );
 
-    private static IEnumerable<CheckFinding> Run(PreflightInput subject, PreflightMachine machine)
+    private static IEnumerable<Finding> Run(PreflightInput subject, PreflightMachine machine)
     {
         var proxy = subject.Spec?.KubeProxy ?? new KubeProxySpec();
         string[] needed = proxy switch
@@ -33,8 +33,8 @@ internal static class KubeProxyCheck
             return [];
 
         // Only warn unless kube-proxy is known to be enabled: a joining machine does not know yet whether it is, or in which mode.
-        var finding = new CheckFinding(
-            proxy.Enabled == true ? FindingSeverity.Error : FindingSeverity.Warning,
+        var finding = new Finding(
+            proxy.Enabled == true ? Severity.Error : Severity.Warning,
             null,
             $"kube-proxy in mode {proxy.Mode.ToString().ToLowerInvariant()} needs kernel modules that are not installed: "
                 + string.Join(", ", missing),

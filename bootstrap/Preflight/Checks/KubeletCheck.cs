@@ -8,20 +8,16 @@ namespace Cpctl.Bootstrap.Preflight.Checks;
 internal static class KubeletCheck
 {
     public static PreflightCheck Definition { get; } =
-        new("kubelet", FindingSeverity.Error, "a kubelet is installed, and it is not newer than `spec.version`", RunAsync);
+        new("kubelet", Severity.Error, "a kubelet is installed, and it is not newer than `spec.version`", RunAsync);
 
-    private static async Task<IReadOnlyList<CheckFinding>> RunAsync(
-        PreflightInput subject,
-        PreflightMachine machine,
-        CancellationToken token
-    )
+    private static async Task<IReadOnlyList<Finding>> RunAsync(PreflightInput subject, PreflightMachine machine, CancellationToken token)
     {
         var kubelet = machine.Host.FindProgram("kubelet");
         if (kubelet is null)
         {
             return
             [
-                CheckFinding.Error(
+                Finding.Error(
                     "the kubelet is not installed",
                     $"Install kubelet {subject.KubernetesVersion ?? "of the cluster's version"} in a directory on PATH."
                 ),
@@ -29,19 +25,14 @@ internal static class KubeletCheck
         }
         var installed = await KubeletVersionReader.ReadAsync(machine.Host, token);
         if (installed is null)
-        {
-            return
-            [
-                CheckFinding.Error($"{kubelet} --version does not print a version", "Install a kubelet that is built for this machine."),
-            ];
-        }
+            return [Finding.Error($"{kubelet} --version does not print a version", "Install a kubelet that is built for this machine.")];
         return
             ReleaseVersion.TryParse(installed) is { } has
             && ReleaseVersion.TryParse(subject.KubernetesVersion) is { } server
             && has.IsNewerMinorThan(server)
             ?
             [
-                CheckFinding.Error(
+                Finding.Error(
                     $"the kubelet ({installed}) is newer than the Kubernetes version to install ({subject.KubernetesVersion})",
                     subject.Spec?.TrialVersion() is { } trial
                         ? $"Install kubelet {subject.KubernetesVersion}: {trial} is on trial and emulates it until `cpctl upgrade commit`."

@@ -13,12 +13,12 @@ internal static class MachineSizeCheck
     private const long MinimumMegabytes = 1700;
 
     public static PreflightCheck Definition { get; } =
-        new("machine-size", FindingSeverity.Warning, "a control-plane node has 2 cores and 1700 MB of memory", Run)
+        new("machine-size", Severity.Warning, "a control-plane node has 2 cores and 1700 MB of memory", Run)
         {
             AppliesTo = subject => !subject.IsWorker,
         };
 
-    private static IEnumerable<CheckFinding> Run(PreflightInput subject, PreflightMachine machine)
+    private static IEnumerable<Finding> Run(PreflightInput subject, PreflightMachine machine)
     {
         var cores = HostFileReader.Fields(subject.Paths.At("proc/cpuinfo")).Count(words => words[0] == "processor");
         var memory = HostFileReader.Fields(subject.Paths.At("proc/meminfo")).FirstOrDefault(words => words is ["MemTotal:", _, ..]);
@@ -31,7 +31,7 @@ internal static class MachineSizeCheck
 
     /// <param name="cores">0 when unknown.</param>
     /// <param name="megabytes">Null when unknown.</param>
-    internal static IReadOnlyList<CheckFinding> Decide(int cores, long? megabytes)
+    internal static IReadOnlyList<Finding> Decide(int cores, long? megabytes)
     {
         var little = new List<string>();
         if (cores is > 0 and < MinimumCores)
@@ -42,7 +42,7 @@ internal static class MachineSizeCheck
             ? []
             :
             [
-                CheckFinding.Warning(
+                Finding.Warning(
                     $"this machine has only {string.Join(" and ", little)}",
                     $"Give a control-plane node {MinimumCores} cores and {MinimumMegabytes} MB."
                 ),

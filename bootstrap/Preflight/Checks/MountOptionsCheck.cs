@@ -10,25 +10,20 @@ namespace Cpctl.Bootstrap.Preflight.Checks;
 internal static class MountOptionsCheck
 {
     public static PreflightCheck Definition { get; } =
-        new(
-            "mount-options",
-            FindingSeverity.Error,
-            "`/var/lib/cpctl/bin` is not on a file system with `noexec`: etcd's launcher is there",
-            Run
-        )
+        new("mount-options", Severity.Error, "`/var/lib/cpctl/bin` is not on a file system with `noexec`: etcd's launcher is there", Run)
         {
             AppliesTo = subject => !subject.IsWorker,
             IsForAdoption = true,
         };
 
-    private static IEnumerable<CheckFinding> Run(PreflightInput subject, PreflightMachine machine)
+    private static IEnumerable<Finding> Run(PreflightInput subject, PreflightMachine machine)
     {
         var programs = subject.Paths.OnNode(subject.Paths.BinDirectory);
         var mount = MountOf(programs, HostFileReader.Fields(subject.Paths.At("proc/mounts")));
         return mount is { } found && found.Options.Contains("noexec")
             ?
             [
-                CheckFinding.Error(
+                Finding.Error(
                     $"{found.Point} is mounted with noexec, and etcd is started by a program in {programs}",
                     $"Run: mount -o remount,exec {found.Point}. "
                         + "Remove noexec from its line in /etc/fstab, or mount another file system at /var/lib/cpctl."

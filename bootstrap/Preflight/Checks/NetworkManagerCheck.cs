@@ -10,21 +10,16 @@ namespace Cpctl.Bootstrap.Preflight.Checks;
 internal static class NetworkManagerCheck
 {
     public static PreflightCheck Definition { get; } =
-        new(
-            "network-manager",
-            FindingSeverity.Warning,
-            "NetworkManager, if it runs, leaves the interfaces of pods to the network plugin",
-            Run
-        )
+        new("network-manager", Severity.Warning, "NetworkManager, if it runs, leaves the interfaces of pods to the network plugin", Run)
         {
             Fix = "tells it to (`/etc/NetworkManager/conf.d/cpctl.conf`)",
         };
 
-    private static IEnumerable<CheckFinding> Run(PreflightInput subject, PreflightMachine machine) =>
+    private static IEnumerable<Finding> Run(PreflightInput subject, PreflightMachine machine) =>
         NetworkManagerConfig.IsMissing(subject.Paths, machine.Host)
             ?
             [
-                CheckFinding.Warning(
+                Finding.Warning(
                     "NetworkManager may change the interfaces of pods, which then lose their network",
                     $"Write these lines into {NetworkManagerConfig.Path}, and run `systemctl reload NetworkManager`: "
                         + string.Join(", ", NetworkManagerConfig.Lines)

@@ -9,26 +9,22 @@ internal static class NftCheck
 {
     private const string Install = "Install the package nftables.";
 
-    private static readonly CheckFinding OnlyNat = CheckFinding.Warning(
+    private static readonly Finding OnlyNat = Finding.Warning(
         "the kernel does not let nftables rewrite ports, as in an unprivileged container, so port 6443 is redirected by NAT",
         "Allow 6444 and 6445 wherever a firewall or network policy allows 6443. Limit 6443 outside this machine, because firewalld can't."
     );
 
     public static PreflightCheck Definition { get; } =
-        new("nft", FindingSeverity.Error, "`nft` is installed, and the kernel accepts cpctl's rules (`nft --check`)", RunAsync)
+        new("nft", Severity.Error, "`nft` is installed, and the kernel accepts cpctl's rules (`nft --check`)", RunAsync)
         {
             AppliesTo = subject => !subject.IsWorker,
             IsForAdoption = true,
         };
 
-    private static async Task<IReadOnlyList<CheckFinding>> RunAsync(
-        PreflightInput subject,
-        PreflightMachine machine,
-        CancellationToken token
-    )
+    private static async Task<IReadOnlyList<Finding>> RunAsync(PreflightInput subject, PreflightMachine machine, CancellationToken token)
     {
         if (machine.Host.FindProgram("nft") is not { } nft)
-            return [CheckFinding.Error("nft is not installed: port 6443 can't be redirected to the API server", Install)];
+            return [Finding.Error("nft is not installed: port 6443 can't be redirected to the API server", Install)];
 
         // With --check, nft sends the rules to the kernel and aborts the transaction. Only root may do that.
         if (!machine.Host.IsRoot)
@@ -39,7 +35,7 @@ internal static class NftCheck
         var missing = modules.Missing(NftPreflightRuleset.Modules);
         return
         [
-            CheckFinding.Error(
+            Finding.Error(
                 $"the nftables rules for port 6443 can't be loaded ({error.Split('\n')[0]}): "
                     + (
                         missing.Count > 0

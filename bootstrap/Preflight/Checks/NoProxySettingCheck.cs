@@ -13,12 +13,12 @@ internal static class NoProxySettingCheck
     public static PreflightCheck Definition { get; } =
         new(
             "proxy",
-            FindingSeverity.Warning,
+            Severity.Warning,
             "if a proxy is set in the environment or in `extraEnv`, `NO_PROXY` excludes the cluster's addresses",
             Run
         );
 
-    private static IEnumerable<CheckFinding> Run(PreflightInput subject, PreflightMachine machine)
+    private static IEnumerable<Finding> Run(PreflightInput subject, PreflightMachine machine)
     {
         if (subject.Spec is not { } spec)
             return [];
@@ -29,10 +29,10 @@ internal static class NoProxySettingCheck
             ("spec.controllerManager.extraEnv", spec.ControllerManager.ExtraEnv.GetValueOrDefault),
             ("spec.scheduler.extraEnv", spec.Scheduler.ExtraEnv.GetValueOrDefault),
         ];
-        return places.Select(place => Judge(place.Where, place.Variable, spec, subject.NodeIp)).OfType<CheckFinding>();
+        return places.Select(place => Judge(place.Where, place.Variable, spec, subject.NodeIp)).OfType<Finding>();
     }
 
-    private static CheckFinding? Judge(string where, Func<string, string?> variable, ControlPlaneSpec spec, string nodeIp)
+    private static Finding? Judge(string where, Func<string, string?> variable, ControlPlaneSpec spec, string nodeIp)
     {
         if (NoProxyEntries.FindProxy(variable) is not { } proxy)
             return null;
@@ -40,7 +40,7 @@ internal static class NoProxySettingCheck
         var missing = NoProxyEntries.Missing(present, spec, nodeIp);
         return missing.Count == 0
             ? null
-            : CheckFinding.Warning(
+            : Finding.Warning(
                 $"{where} sets {proxy}, and NO_PROXY does not exclude {string.Join(", ", missing)}: "
                     + "requests to the cluster would go to the proxy",
                 $"Set NO_PROXY={string.Join(',', present.Concat(missing))}"

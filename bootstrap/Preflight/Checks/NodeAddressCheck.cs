@@ -17,7 +17,7 @@ internal static class NodeAddressCheck
     public static PreflightCheck Definition { get; } =
         new(
             "node-address",
-            FindingSeverity.Error,
+            Severity.Error,
             "the node's address belongs to this machine, and is outside the ranges of pods and Services. "
                 + "With dual stack, the node has one of each family. `spec.virtualIP` is in one of its networks",
             Run
@@ -26,12 +26,12 @@ internal static class NodeAddressCheck
             CanBeIgnored = false,
         };
 
-    private static IEnumerable<CheckFinding> Run(PreflightInput subject, PreflightMachine machine) =>
+    private static IEnumerable<Finding> Run(PreflightInput subject, PreflightMachine machine) =>
         Find(subject.NodeIp, machine.Host) is { } finding
             ? [finding]
             : [.. OfFirst(subject), .. OfSecond(subject, machine.Host), .. OfVirtual(subject, machine.Host)];
 
-    private static IEnumerable<CheckFinding> OfFirst(PreflightInput subject) =>
+    private static IEnumerable<Finding> OfFirst(PreflightInput subject) =>
         Clashes(subject, subject.NodeIp)
             .Concat(
                 subject.Spec is { } spec
@@ -39,9 +39,9 @@ internal static class NodeAddressCheck
                     : []
             );
 
-    private static IEnumerable<CheckFinding> OfSecond(PreflightInput subject, IHost host)
+    private static IEnumerable<Finding> OfSecond(PreflightInput subject, IHost host)
     {
-        bool? isDualStack = subject.Spec is { } spec ? SubnetListParser.IsDualStack(spec.Networking) : null;
+        bool? isDualStack = subject.Spec is { } spec ? Subnets.IsDualStack(spec.Networking) : null;
         var (first, other) = (subject.NodeIp, subject.NodeIp.Contains(':', StringComparison.Ordinal) ? "IPv4" : "IPv6");
         if (subject.SecondIp is not { } text)
         {
@@ -49,7 +49,7 @@ internal static class NodeAddressCheck
                 ? []
                 :
                 [
-                    CheckFinding.Error(
+                    Finding.Error(
                         $"the cluster has both address families, and the interface with {first} has no lasting {other} address",
                         $"Give it a static {other} address, or specify one of this machine with --node-ip {first},ADDRESS."
                     ),
@@ -60,7 +60,7 @@ internal static class NodeAddressCheck
         {
             return
             [
-                CheckFinding.Error(
+                Finding.Error(
                     $"the cluster has one address family, and {text} is a second address",
                     $"Specify one address: --node-ip {first}."
                 ),
@@ -71,7 +71,7 @@ internal static class NodeAddressCheck
         return text.Contains(':', StringComparison.Ordinal) == first.Contains(':', StringComparison.Ordinal)
             ?
             [
-                CheckFinding.Error(
+                Finding.Error(
                     $"{first} and {text} are of one address family",
                     $"Specify an {other} address as the second with --node-ip {first},ADDRESS."
                 ),
@@ -80,7 +80,7 @@ internal static class NodeAddressCheck
     }
 
     /// <summary>Checks that this machine has an interface for the API's virtual IP. Every control-plane node needs one.</summary>
-    private static IEnumerable<CheckFinding> OfVirtual(PreflightInput subject, IHost host)
+    private static IEnumerable<Finding> OfVirtual(PreflightInput subject, IHost host)
     {
         foreach (var text in subject.Spec?.VirtualAddresses ?? [])
         {
@@ -89,7 +89,7 @@ internal static class NodeAddressCheck
                 && NetworkLink.Choose(address, subject.Spec!.VirtualIP!.Interface, host.Links).Problem is { } problem
             )
             {
-                yield return CheckFinding.Error(
+                yield return Finding.Error(
                     $"spec.virtualIP: {problem}",
                     "Choose a free address of the network that all control-plane nodes share."
                 );
@@ -98,40 +98,40 @@ internal static class NodeAddressCheck
     }
 
     /// <summary>Reports an error if the pod CIDR or the Service CIDR contains the node's address.</summary>
-    private static IEnumerable<CheckFinding> Clashes(PreflightInput subject, string address) =>
+    private static IEnumerable<Finding> Clashes(PreflightInput subject, string address) =>
         subject.Spec is { } spec ? ControlPlaneRules.CheckNodeAddress(spec, IPAddress.Parse(address)).Select(ToFinding) : [];
 
-    private static CheckFinding ToFinding(ConfigProblem problem) =>
-        CheckFinding.Error($"{problem.Path}: {problem.What}; {problem.Why}", problem.Remedy);
+    private static Finding ToFinding(ConfigProblem problem) =>
+        Finding.Error($"{problem.Path}: {problem.What}; {problem.Why}", problem.Remedy);
 
-    private static CheckFinding? Find(string text, IHost host)
+    private static Finding? Find(string text, IHost host)
     {
         if (text.Length == 0)
         {
-            return CheckFinding.Error(
+            return Finding.Error(
                 "this machine has only a loopback address",
                 "Configure the network, or specify the address with --node-ip."
             );
         }
         if (!IpAddressRules.TryParse(text, out var address))
-            return CheckFinding.Error($"'{text}' is not an IP address", "Specify an address of this machine with --node-ip.");
+            return Finding.Error($"'{text}' is not an IP address", "Specify an address of this machine with --node-ip.");
         if (IPAddress.IsLoopback(address))
         {
-            return CheckFinding.Error(
+            return Finding.Error(
                 $"{address} is a loopback address, which other nodes can't reach",
                 "Specify another address with --node-ip."
             );
         }
         if (!IpAddressRules.IsUsable(address))
         {
-            return CheckFinding.Error(
+            return Finding.Error(
                 $"{address} can't be the address of a node: it embeds another address, or other nodes can't reach it",
                 "Specify an IPv4 address or a native IPv6 address of this machine with --node-ip."
             );
         }
         if (host.Addresses.Contains(address))
             return null;
-        return CheckFinding.Error(
+        return Finding.Error(
             $"no interface of this machine has the address {address}",
             $"Specify one of these with --node-ip: {string.Join(", ", host.Addresses.Where(own => !IPAddress.IsLoopback(own)))}"
         );

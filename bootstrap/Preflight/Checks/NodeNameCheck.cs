@@ -10,27 +10,24 @@ namespace Cpctl.Bootstrap.Preflight.Checks;
 internal static class NodeNameCheck
 {
     public static PreflightCheck Definition { get; } =
-        new("node-name", FindingSeverity.Error, "Kubernetes accepts the node's name, and it is not `localhost`", Run)
-        {
-            CanBeIgnored = false,
-        };
+        new("node-name", Severity.Error, "Kubernetes accepts the node's name, and it is not `localhost`", Run) { CanBeIgnored = false };
 
-    private static IEnumerable<CheckFinding> Run(PreflightInput subject, PreflightMachine machine) =>
+    private static IEnumerable<Finding> Run(PreflightInput subject, PreflightMachine machine) =>
         Find(subject.NodeName) is { } finding ? [finding] : [];
 
-    private static CheckFinding? Find(string name)
+    private static Finding? Find(string name)
     {
         if (name.Split('.')[0] == "localhost")
         {
-            return CheckFinding.Error(
+            return Finding.Error(
                 "this machine's name is localhost, as it is on every machine that was given none",
                 "Name the machine (hostnamectl set-hostname NAME), or specify a name with --node-name."
             );
         }
 
-        return NodeNameRules.IsValid(name)
+        return NodeName.IsValid(name)
             ? null
-            : CheckFinding.Error(
+            : Finding.Error(
                 $"'{name}' is not a valid node name",
                 "With --node-name, specify a name of at most 63 lower-case letters, digits, "
                     + "'-' and '.', whose last part is not a number (such as 10, 0x1f or 1.2.3.4)."

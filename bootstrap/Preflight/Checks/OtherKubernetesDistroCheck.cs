@@ -22,15 +22,15 @@ internal static class OtherKubernetesDistroCheck
     public static PreflightCheck Definition { get; } =
         new(
             "other-kubernetes",
-            FindingSeverity.Error,
+            Severity.Error,
             "k3s, RKE2, k0s and MicroK8s are not installed: they would use the same ports after the next boot",
             Run
         );
 
-    private static IEnumerable<CheckFinding> Run(PreflightInput subject, PreflightMachine machine) =>
+    private static IEnumerable<Finding> Run(PreflightInput subject, PreflightMachine machine) =>
         from other in Known
         where File.Exists(subject.Paths.At(other.Unit))
-        select CheckFinding.Error(
+        select Finding.Error(
             $"{other.Name} is installed (/{other.Unit}): it uses the same ports, at the latest after the next boot",
             $"If nobody needs it, remove it with everything in it: {other.Removal}."
         );

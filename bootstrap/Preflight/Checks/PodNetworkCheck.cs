@@ -10,24 +10,20 @@ internal static class PodNetworkCheck
     public static PreflightCheck Definition { get; } =
         new(
             "pod-network",
-            FindingSeverity.Error,
+            Severity.Error,
             "with `spec.podNetwork`, containerd finds the CNI reference plugins, no other network is configured, "
                 + "and Docker does not block forwarding",
             RunAsync
         );
 
-    private static async Task<IReadOnlyList<CheckFinding>> RunAsync(
-        PreflightInput subject,
-        PreflightMachine machine,
-        CancellationToken token
-    )
+    private static async Task<IReadOnlyList<Finding>> RunAsync(PreflightInput subject, PreflightMachine machine, CancellationToken token)
     {
-        List<CheckFinding> findings = [];
+        List<Finding> findings = [];
         if (subject.Spec?.PodNetwork is null && !subject.HasVxlan)
             return findings;
 
         if (CniConfiguration.Preferred(subject.Paths) is { } other)
-            findings.Add(CheckFinding.Error($"containerd would use {other} instead of spec.podNetwork", "Remove that file, or the field."));
+            findings.Add(Finding.Error($"containerd would use {other} instead of spec.podNetwork", "Remove that file, or the field."));
 
         var folders = (await machine.Cri.SettingsAsync(token)).NetworkPluginDirectories;
         var missing = CniConfiguration
@@ -36,7 +32,7 @@ internal static class PodNetworkCheck
         if (folders.Count > 0 && missing.Count > 0)
         {
             findings.Add(
-                CheckFinding.Error(
+                Finding.Error(
                     $"spec.podNetwork needs the CNI plugins {string.Join(", ", missing)} in {string.Join(" or ", folders)}",
                     "Install the package containernetworking-plugins, and copy them there from /usr/lib/cni or /usr/libexec/cni."
                 )
@@ -54,7 +50,7 @@ internal static class PodNetworkCheck
         )
         {
             findings.Add(
-                CheckFinding.Warning(
+                Finding.Warning(
                     "Docker has set the policy of iptables-legacy's chain FORWARD to DROP, so pods can't reach each other",
                     "Run: iptables -P FORWARD ACCEPT && echo net.ipv4.ip_forward=1 > /etc/sysctl.d/50-forward.conf"
                 )

@@ -11,12 +11,12 @@ namespace Cpctl.Bootstrap.Preflight.Checks;
 internal static class PortsCheck
 {
     public static PreflightCheck Definition { get; } =
-        new("ports", FindingSeverity.Error, "the [ports](ports.md) of the node's components are free", Run)
+        new("ports", Severity.Error, "the [ports](ports.md) of the node's components are free", Run)
         {
             AppliesTo = subject => !subject.IsResumed,
         };
 
-    private static IEnumerable<CheckFinding> Run(PreflightInput subject, PreflightMachine machine)
+    private static IEnumerable<Finding> Run(PreflightInput subject, PreflightMachine machine)
     {
         // Count only ports found in two scans: if a crash-looping kubelet exits mid-scan, its port is not recognized as the kubelet's.
         var (first, second) = (Taken(machine.Host), Taken(machine.Host));
@@ -25,7 +25,7 @@ internal static class PortsCheck
             where need.IsOnWorkers || !subject.IsWorker
             where taken.ContainsKey(need.Number)
             let owner = taken[need.Number].Owner ?? "an unknown process"
-            select CheckFinding.Error(
+            select Finding.Error(
                 $"port {need.Number} (for {need.Use}) is in use by {owner}",
                 $"Stop {owner}, or configure another port for it."
             );

@@ -9,18 +9,13 @@ namespace Cpctl.Bootstrap.Preflight.Checks;
 internal static class PreviousInstallFilesCheck
 {
     public static PreflightCheck Definition { get; } =
-        new(
-            "leftovers",
-            FindingSeverity.Harm,
-            "`/etc/kubernetes` has no manifests, certificates or kubeconfigs, such as those of kubeadm",
-            Run
-        )
+        new("leftovers", Severity.Harm, "`/etc/kubernetes` has no manifests, certificates or kubeconfigs, such as those of kubeadm", Run)
         {
             AppliesTo = subject => !subject.IsResumed,
             CanBeIgnored = false,
         };
 
-    private static IEnumerable<CheckFinding> Run(PreflightInput subject, PreflightMachine machine)
+    private static IEnumerable<Finding> Run(PreflightInput subject, PreflightMachine machine)
     {
         // Skip this check on a machine that is already a node: its files are not leftovers, and ExistingClusterMembershipCheck reports it.
         if (File.Exists(subject.Paths.NodeIdentityFile))
@@ -36,7 +31,7 @@ internal static class PreviousInstallFilesCheck
         var shown = string.Join(", ", found.Take(4)) + (found.Count > 4 ? $" and {found.Count - 4} more" : "");
         return
         [
-            CheckFinding.Harm(
+            Finding.Harm(
                 $"{subject.Paths.KubernetesDirectory} contains files of another installation: {shown}",
                 "Remove that installation with its own tool (kubeadm reset), or move the directory away if nothing needs it."
             ),

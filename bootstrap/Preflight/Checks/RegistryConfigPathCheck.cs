@@ -14,7 +14,7 @@ internal static class RegistryConfigPathCheck
     public static PreflightCheck Definition { get; } =
         new(
             "registries",
-            FindingSeverity.Error,
+            Severity.Error,
             "with `spec.registries`, containerd is configured to read [these settings](install.md#private-registries-and-mirrors)",
             RunAsync
         )
@@ -22,14 +22,10 @@ internal static class RegistryConfigPathCheck
             AppliesTo = subject => subject.Spec is { Registries.Count: > 0 },
         };
 
-    private static async Task<IReadOnlyList<CheckFinding>> RunAsync(
-        PreflightInput subject,
-        PreflightMachine machine,
-        CancellationToken token
-    )
+    private static async Task<IReadOnlyList<Finding>> RunAsync(PreflightInput subject, PreflightMachine machine, CancellationToken token)
     {
         var isRead = (await machine.Cri.SettingsAsync(token)).ReadsRegistryHosts ?? await IsConfiguredAsync(subject, machine.Host, token);
-        return isRead ? [] : [CheckFinding.Error(ContainerdRegistryConfig.NotRead, ContainerdRegistryConfig.HowToRead)];
+        return isRead ? [] : [Finding.Error(ContainerdRegistryConfig.NotRead, ContainerdRegistryConfig.HowToRead)];
     }
 
     /// <summary>

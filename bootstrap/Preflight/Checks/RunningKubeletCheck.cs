@@ -16,16 +16,12 @@ internal static class RunningKubeletCheck
     public static PreflightCheck Definition { get; } =
         new(
             "running-kubelet",
-            FindingSeverity.Harm,
+            Severity.Harm,
             "a kubelet that runs already serves no other cluster, has no pods, and is started by `kubelet.service`",
             RunAsync
         );
 
-    private static async Task<IReadOnlyList<CheckFinding>> RunAsync(
-        PreflightInput subject,
-        PreflightMachine machine,
-        CancellationToken token
-    )
+    private static async Task<IReadOnlyList<Finding>> RunAsync(PreflightInput subject, PreflightMachine machine, CancellationToken token)
     {
         // Ignore a `kubelet --version` process, which another preflight check may be running right now.
         var foreign = machine
@@ -35,10 +31,10 @@ internal static class RunningKubeletCheck
         if (foreign.Count == 0)
             return [];
         var pods = await PodsAsync(machine.Cri, token);
-        return [.. foreign.Select(kubelet => Judge(kubelet, subject, pods)).OfType<CheckFinding>()];
+        return [.. foreign.Select(kubelet => Judge(kubelet, subject, pods)).OfType<Finding>()];
     }
 
-    private static CheckFinding? Judge(RunningProcess kubelet, PreflightInput subject, IReadOnlyList<string> pods)
+    private static Finding? Judge(RunningProcess kubelet, PreflightInput subject, IReadOnlyList<string> pods)
     {
         var who = $"a kubelet (pid {kubelet.Id}) is already running";
         if (
@@ -46,7 +42,7 @@ internal static class RunningKubeletCheck
             { } kubeconfig
         )
         {
-            return CheckFinding.Harm(
+            return Finding.Harm(
                 $"{who} for another cluster, that of {kubeconfig}",
                 "First remove this machine from that cluster, with the tool that joined it."
             );
@@ -54,21 +50,21 @@ internal static class RunningKubeletCheck
 
         if (pods.Count > 0)
         {
-            return CheckFinding.Harm(
+            return Finding.Harm(
                 $"{who} with pods of its own: {string.Join(", ", pods)}",
                 "Move them to another machine, then stop the kubelet (systemctl disable --now kubelet)."
             );
         }
 
-        if (kubelet.Unit == KubeletSystemdUnits.Kubelet)
+        if (kubelet.Unit == KubeletUnits.Kubelet)
             return null;
-        return CheckFinding.Error(
-            $"{who} with {kubelet.Flag("config") ?? "no configuration file"}, and not as {KubeletSystemdUnits.Kubelet}",
+        return Finding.Error(
+            $"{who} with {kubelet.Flag("config") ?? "no configuration file"}, and not as {KubeletUnits.Kubelet}",
             "Stop and disable whatever starts it. cpctl starts the kubelet with its own configuration."
         );
     }
 
-    private static async Task<IReadOnlyList<string>> PodsAsync(ICriClient cri, CancellationToken cancellationToken)
+    private static async Task<IReadOnlyList<string>> PodsAsync(ICri cri, CancellationToken cancellationToken)
     {
         try
         {

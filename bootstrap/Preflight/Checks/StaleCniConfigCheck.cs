@@ -30,7 +30,7 @@ internal static class StaleCniConfigCheck
     public static PreflightCheck Definition { get; } =
         new(
             "network-leftovers",
-            FindingSeverity.Warning,
+            Severity.Warning,
             "`/etc/cni/net.d` has no configuration that a network plugin of an earlier cluster wrote",
             Run
         )
@@ -38,11 +38,11 @@ internal static class StaleCniConfigCheck
             Fix = "moves it to `/var/lib/cpctl/archive`",
         };
 
-    private static IEnumerable<CheckFinding> Run(PreflightInput subject, PreflightMachine machine) =>
+    private static IEnumerable<Finding> Run(PreflightInput subject, PreflightMachine machine) =>
         Find(subject) is { Count: > 0 } files
             ?
             [
-                CheckFinding.Warning(
+                Finding.Warning(
                     $"/{Folder} contains the network configuration of an earlier cluster: "
                         + $"{string.Join(", ", files.Select(Path.GetFileName))}",
                     "Remove it. The new cluster's network plugin writes its own."

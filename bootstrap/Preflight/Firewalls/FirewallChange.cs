@@ -6,7 +6,7 @@ using Cpctl.NodeLocal.Host;
 namespace Cpctl.Bootstrap.Preflight.Firewalls;
 
 /// <summary>Traffic of the cluster that a firewall blocks, and the commands that allow it.</summary>
-internal sealed record FirewallChange(CheckFinding Finding, IReadOnlyList<string[]> Commands)
+internal sealed record FirewallChange(Finding Finding, IReadOnlyList<string[]> Commands)
 {
     private static readonly string[] PrivateRanges = ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "fc00::/7"];
 
@@ -68,7 +68,7 @@ internal sealed record FirewallChange(CheckFinding Finding, IReadOnlyList<string
         {
             List<string[]> all = [.. steps, .. firewall.Reload];
             var remedy = $"{(condition is null ? "Run" : $"{condition}, run")}: {string.Join(" && ", all.Select(Text))}";
-            var finding = CheckFinding.Warning($"{firewall.Name} is active and does not allow {what}", remedy);
+            var finding = Finding.Warning($"{firewall.Name} is active and does not allow {what}", remedy);
             return new FirewallChange(finding with { IsManual = condition is not null }, all);
         }
     }

@@ -38,7 +38,7 @@ internal static class NodeCommandValidator
                 "To end the cluster, run `cpctl reset -f FILE`, or `cpctl reset` on the node."
             );
         }
-        return rest.Count > 0 && healthy >= EtcdClusterView.QuorumOf(rest.Count)
+        return rest.Count > 0 && healthy >= ClusterView.QuorumOf(rest.Count)
             ? node
             : throw Refused(
                 $"{name} can't be removed now",

@@ -39,10 +39,7 @@ public sealed class NodeRebootRequester(IKubernetesClient api, TimeProvider time
         foreach (var node in nodes)
         {
             // Reuse a pending request, so that repeating the command resumes the wait.
-            var request = (node.Spec.Reboot ?? new() { Id = CompactTimeFormatter.Milliseconds(time.GetUtcNow()) }) with
-            {
-                SkipDrain = skipDrain,
-            };
+            var request = (node.Spec.Reboot ?? new() { Id = CompactTime.Milliseconds(time.GetUtcNow()) }) with { SkipDrain = skipDrain };
             await SetAsync(node, request, cancellationToken);
             ids[node.Metadata.Name!] = request.Id;
         }
@@ -97,7 +94,7 @@ public sealed class NodeRebootRequester(IKubernetesClient api, TimeProvider time
 
     private Task<ControlPlaneNode> SetAsync(ControlPlaneNode node, RebootRequest? request, CancellationToken cancellationToken)
     {
-        var patch = ControlPlaneNodeSpecPatch.Of("reboot", request, ApiJson.Default.RebootRequest);
+        var patch = NodePatch.Of("reboot", request, ApiJson.Default.RebootRequest);
         return ApiErrorTranslator.ExplainAsync(() => api.MergePatchAsync(ResourceTypes.ControlPlaneNodes, node, patch, cancellationToken));
     }
 
@@ -114,6 +111,6 @@ public sealed class NodeRebootRequester(IKubernetesClient api, TimeProvider time
                 throw new CpctlException(ExitCode.Failed, $"{name} did not reboot", "the request was withdrawn", "Run the command again.");
         }
 
-        return open.MaxBy(node => node.Spec.Drain is not null) is { } first ? UntrustedTextEscaper.OfLine(DrainProgress.Of(first)!) : null;
+        return open.MaxBy(node => node.Spec.Drain is not null) is { } first ? EscapedText.OfLine(DrainProgress.Of(first)!) : null;
     }
 }

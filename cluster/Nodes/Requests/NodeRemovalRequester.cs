@@ -113,13 +113,11 @@ public sealed class NodeRemovalRequester(IKubernetesClient api, TimeProvider tim
 
         try
         {
-            await new NodeRemovalDrainer(api, time, progress).RunAsync(name, cancellationToken);
+            await new RemovalDrain(api, time, progress).RunAsync(name, cancellationToken);
         }
         catch (CpctlException e)
         {
-            await progress.WriteLineAsync(
-                EscapedTerminalLine.Of($"warning: {name} is removed although its drain has not finished: {e.Why}")
-            );
+            await progress.WriteLineAsync(TerminalLine.Of($"warning: {name} is removed although its drain has not finished: {e.Why}"));
         }
     }
 
@@ -162,7 +160,7 @@ public sealed class NodeRemovalRequester(IKubernetesClient api, TimeProvider tim
     private Task<ControlPlaneNode> RequestAsync(string name, JsonObject patch, CancellationToken cancellationToken) =>
         ApiErrorTranslator.ExplainAsync(() => api.MergePatchAsync(ResourceTypes.ControlPlaneNodes, null, name, patch, cancellationToken));
 
-    private async Task<ExitCode> SayAsync(EscapedTerminalLine text)
+    private async Task<ExitCode> SayAsync(TerminalLine text)
     {
         await output.WriteLineAsync(text.ToString());
         return ExitCode.Done;

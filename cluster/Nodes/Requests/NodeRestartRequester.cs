@@ -27,8 +27,8 @@ public sealed class NodeRestartRequester(IKubernetesClient api, TimeProvider tim
         NodeCommandValidator.ToRestart(name, component, nodes);
         var what = component ?? "every component";
         if (dryRun)
-            return EscapedTerminalLine.Of($"{what} on {name} would be restarted, etcd only while the other members have a quorum");
-        var id = CompactTimeFormatter.Milliseconds(time.GetUtcNow());
+            return TerminalLine.Of($"{what} on {name} would be restarted, etcd only while the other members have a quorum");
+        var id = CompactTime.Milliseconds(time.GetUtcNow());
         var components = component is null ? new JsonArray() : new JsonArray(JsonValue.Create(component));
         var restart = new JsonObject { ["id"] = id, ["components"] = components };
         var patch = new JsonObject { ["spec"] = new JsonObject { ["restart"] = restart } };
@@ -36,7 +36,7 @@ public sealed class NodeRestartRequester(IKubernetesClient api, TimeProvider tim
             api.MergePatchAsync(ResourceTypes.ControlPlaneNodes, null, name, patch, cancellationToken)
         );
         if (!wait)
-            return EscapedTerminalLine.Of($"{name} has been asked to restart {what}");
+            return TerminalLine.Of($"{name} has been asked to restart {what}");
         await new ClusterStateWaiter(time, progress).UntilAsync(
             $"{name} to restart {what}",
             Limit,
@@ -44,7 +44,7 @@ public sealed class NodeRestartRequester(IKubernetesClient api, TimeProvider tim
             NodeCommandValidator.ContinuesAlone,
             cancellationToken
         );
-        return EscapedTerminalLine.Of($"{what} on {name} restarted");
+        return TerminalLine.Of($"{what} on {name} restarted");
     }
 
     private static string? Missing(ControlPlaneNode? node, string name, string id)

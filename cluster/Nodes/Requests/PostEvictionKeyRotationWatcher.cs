@@ -82,7 +82,7 @@ internal sealed class PostEvictionKeyRotationWatcher(IKubernetesClient api, Time
 
     private async Task<IReadOnlyList<string>> UnrotatedAsync(string name, CancellationToken cancellationToken)
     {
-        var evicted = await new EvictedNodeStore(api).ListAsync(cancellationToken);
+        var evicted = await new EvictedNodes(api).ListAsync(cancellationToken);
         return
         [
             .. PostEvictionRotations.Order.Where(rotation =>

@@ -30,22 +30,9 @@ internal sealed class ClusterCaRotationHooks(IKubernetesClient client, TimeProvi
 
     public async Task PublishAsync(RotationContext context, CancellationToken cancellationToken)
     {
-        var info = await client.TryGetAsync(
-            ResourceTypes.ConfigMaps,
-            ClusterInfoConfigMap.Namespace,
-            ClusterInfoConfigMap.Name,
-            cancellationToken
-        );
-        if (ClusterInfoConfigMap.Patch(info, context.Signers.Cluster.Bundle) is { } patch)
-        {
-            await client.MergePatchAsync(
-                ResourceTypes.ConfigMaps,
-                ClusterInfoConfigMap.Namespace,
-                ClusterInfoConfigMap.Name,
-                patch,
-                cancellationToken
-            );
-        }
+        var info = await client.TryGetAsync(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name, cancellationToken);
+        if (ClusterInfo.Patch(info, context.Signers.Cluster.Bundle) is { } patch)
+            await client.MergePatchAsync(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name, patch, cancellationToken);
     }
 
     public async Task<IReadOnlyList<NodeTrustState>> OthersAsync(RotationContext context, CancellationToken cancellationToken) =>
@@ -55,16 +42,16 @@ internal sealed class ClusterCaRotationHooks(IKubernetesClient client, TimeProvi
             .. await _extensions.OthersAsync(context, cancellationToken),
         ];
 
-    public Task<IReadOnlyList<RemainingRetiredKeyUsage>> RemainingAsync(RotationContext context, CancellationToken cancellationToken) =>
-        Task.FromResult<IReadOnlyList<RemainingRetiredKeyUsage>>(
+    public Task<IReadOnlyList<RetiredKeyUse>> RemainingAsync(RotationContext context, CancellationToken cancellationToken) =>
+        Task.FromResult<IReadOnlyList<RetiredKeyUse>>(
             context is { Rotation.MovedAt: { } moved, KeyRing.Retired: { } retired }
             && moved + ConnectionsLast is var end
             && time.GetUtcNow() < end
                 ?
                 [
-                    new RemainingRetiredKeyUsage(
+                    new RetiredKeyUse(
                         retired,
-                        $"connections that were opened with its certificates, until {ReadableTimeFormatter.TimeOfDay(end)}",
+                        $"connections that were opened with its certificates, until {ReadableTime.TimeOfDay(end)}",
                         CanBeReplaced: false,
                         end
                     ),

@@ -46,6 +46,6 @@ internal sealed class ExtensionApiCaHooks(IKubernetesClient client, CaKind kind,
     private async Task<HashSet<string>?> ReadAsync(CancellationToken cancellationToken)
     {
         var map = await client.TryGetAsync(ResourceTypes.ConfigMaps, Namespace, Name, cancellationToken);
-        return map?.Data?.GetValueOrDefault(bundle) is { } pem ? CaBundleParser.Fingerprints(pem).ToHashSet(StringComparer.Ordinal) : null;
+        return map?.Data?.GetValueOrDefault(bundle) is { } pem ? AuthorityBundle.Fingerprints(pem).ToHashSet(StringComparer.Ordinal) : null;
     }
 }

@@ -27,8 +27,8 @@ internal interface IRotationHooks
     /// Lists what still depends on the retired key, such as tokens or encrypted objects. Called once every node signs or encrypts with the
     /// new key.
     /// </summary>
-    Task<IReadOnlyList<RemainingRetiredKeyUsage>> RemainingAsync(RotationContext context, CancellationToken cancellationToken) =>
-        Task.FromResult<IReadOnlyList<RemainingRetiredKeyUsage>>([]);
+    Task<IReadOnlyList<RetiredKeyUse>> RemainingAsync(RotationContext context, CancellationToken cancellationToken) =>
+        Task.FromResult<IReadOnlyList<RetiredKeyUse>>([]);
 
     /// <summary>
     /// Re-signs or re-encrypts, where possible, the data that still depends on the retired key. Must be idempotent, because it can be

@@ -38,7 +38,7 @@ internal sealed class PodTrustedCaReader(IKubernetesClient client)
 
     private static IEnumerable<NodeTrustState> TrustOf(IReadOnlyList<(string Name, string Pem)> copies, KeyRing ring)
     {
-        var accepted = copies.Select(copy => (copy.Name, Keys: CaBundleParser.Fingerprints(copy.Pem).ToHashSet(StringComparer.Ordinal)));
+        var accepted = copies.Select(copy => (copy.Name, Keys: AuthorityBundle.Fingerprints(copy.Pem).ToHashSet(StringComparer.Ordinal)));
         var behind = accepted
             .Where(copy =>
                 ring.Next is { } next

@@ -41,7 +41,7 @@ internal sealed partial class ReencryptionHooks(ReencryptionClients storage, Tim
     /// </summary>
     private string? _unused;
 
-    public async Task<IReadOnlyList<RemainingRetiredKeyUsage>> RemainingAsync(RotationContext context, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<RetiredKeyUse>> RemainingAsync(RotationContext context, CancellationToken cancellationToken)
     {
         // A node counts as switched to the new key once its new API server serves, but the old server still encrypts with the old key until
         // it exits. Compute the latest time of that exit. Before then, a scan that finds no object with the old key proves nothing.
@@ -54,14 +54,7 @@ internal sealed partial class ReencryptionHooks(ReencryptionClients storage, Tim
         if (old.Count > 0)
         {
             var named = old.Count <= MaxNamesListed ? ": " + string.Join(", ", old.Select(one => Describe(context, one))) : "";
-            return
-            [
-                new RemainingRetiredKeyUsage(
-                    context.KeyRing.Retired!,
-                    $"{old.Count} of {total} {Noun(context)}{named}",
-                    CanBeReplaced: true
-                ),
-            ];
+            return [new RetiredKeyUse(context.KeyRing.Retired!, $"{old.Count} of {total} {Noun(context)}{named}", CanBeReplaced: true)];
         }
 
         if (isEnding)
@@ -74,7 +67,7 @@ internal sealed partial class ReencryptionHooks(ReencryptionClients storage, Tim
         {
             return
             [
-                new RemainingRetiredKeyUsage(
+                new RetiredKeyUse(
                     context.KeyRing.Retired!,
                     $"{stray} in etcd, which belongs to no encrypted resource",
                     CanBeReplaced: false,
@@ -102,15 +95,15 @@ internal sealed partial class ReencryptionHooks(ReencryptionClients storage, Tim
         LogRewritten(logger, old.Count - _refusals.Count, context.KeyRing.Active, _refusals.Count);
     }
 
-    private static RemainingRetiredKeyUsage UntilEnd(RotationContext context, DateTimeOffset end)
+    private static RetiredKeyUse UntilEnd(RotationContext context, DateTimeOffset end)
     {
-        var until = ReadableTimeFormatter.TimeOfDay(end);
+        var until = ReadableTime.TimeOfDay(end);
         return new(context.KeyRing.Retired!, $"API servers that are shutting down, until {until}", CanBeReplaced: false, end);
     }
 
     private async Task RewriteAsync(IKubernetesClient client, IReadOnlyList<EncryptedObject> page, CancellationToken cancellationToken)
     {
-        var versions = new Dictionary<EncryptedGroupResource, string?>();
+        var versions = new Dictionary<StoredResource, string?>();
         foreach (var resource in page.Select(one => one.Resource).Distinct())
             versions[resource] = await ServedVersionDiscovery.FindAsync(client, resource, cancellationToken);
 
@@ -156,7 +149,7 @@ internal sealed partial class ReencryptionHooks(ReencryptionClients storage, Tim
         var own = Encoding.UTF8.GetBytes(EncryptionConfiguration.ValuePrefix(active));
         var encrypted = Encoding.UTF8.GetBytes(EncryptionConfiguration.EncryptedPrefix);
         var (total, isWhole, old) = (0, false, new List<EncryptedObject>());
-        foreach (var resource in context.Signers.Encryption.Resources.Select(name => new EncryptedGroupResource(name)))
+        foreach (var resource in context.Signers.Encryption.Resources.Select(name => new StoredResource(name)))
         {
             var isEncrypted = active.Encrypts(resource.Name);
             var folder = resource.Folder(root, await IsCustomAsync(root, resource, cancellationToken));
@@ -180,7 +173,7 @@ internal sealed partial class ReencryptionHooks(ReencryptionClients storage, Tim
             );
     }
 
-    private async Task<bool> IsCustomAsync(string root, EncryptedGroupResource resource, CancellationToken cancellationToken)
+    private async Task<bool> IsCustomAsync(string root, StoredResource resource, CancellationToken cancellationToken)
     {
         if (resource.Group.Length == 0)
             return false;
@@ -234,7 +227,7 @@ internal sealed partial class ReencryptionHooks(ReencryptionClients storage, Tim
     private static partial void LogRefused(ILogger logger, string resource, string name, string reason);
 
     /// <param name="Path">The object's etcd key without the resource's prefix: [NAMESPACE/]NAME.</param>
-    private sealed record EncryptedObject(EncryptedGroupResource Resource, string Path)
+    private sealed record EncryptedObject(StoredResource Resource, string Path)
     {
         public string? Namespace => Path.Split('/') is [var ns, _] ? ns : null;
 

@@ -8,11 +8,7 @@ namespace Cpctl.Pki.Rotation.Hooks;
 internal static class ServedVersionDiscovery
 {
     /// <returns>The preferred version among those that serve the resource; null when none does.</returns>
-    public static async Task<string?> FindAsync(
-        IKubernetesClient client,
-        EncryptedGroupResource resource,
-        CancellationToken cancellationToken
-    )
+    public static async Task<string?> FindAsync(IKubernetesClient client, StoredResource resource, CancellationToken cancellationToken)
     {
         if (resource.Group.Length == 0)
             return "v1";

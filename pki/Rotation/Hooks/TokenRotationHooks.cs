@@ -26,7 +26,7 @@ internal sealed partial class TokenRotationHooks(IKubernetesClient client, TimeP
     /// </summary>
     private readonly List<string> _refused = [];
 
-    public async Task<IReadOnlyList<RemainingRetiredKeyUsage>> RemainingAsync(RotationContext context, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<RetiredKeyUse>> RemainingAsync(RotationContext context, CancellationToken cancellationToken)
     {
         // Skip re-signing once every API server uses an external token signer, which decides what tokens are accepted and would reject
         // re-signed ones. Until all servers use that signer, the old key is still needed.
@@ -41,7 +41,7 @@ internal sealed partial class TokenRotationHooks(IKubernetesClient client, TimeP
         var retired = context.KeyRing.Retired!;
         var end = context.Rotation.MovedAt!.Value + GoDuration.Parse(context.ControlPlane.Spec.Certificates.TokenRetirement);
         if (time.GetUtcNow() < end)
-            return [new RemainingRetiredKeyUsage(retired, $"tokens until {ReadableTimeFormatter.Seconds(end)}", CanBeReplaced: false, end)];
+            return [new RetiredKeyUse(retired, $"tokens until {ReadableTime.Seconds(end)}", CanBeReplaced: false, end)];
 
         var old = 0;
         await foreach (var _ in OldAsync(context, cancellationToken))
@@ -49,7 +49,7 @@ internal sealed partial class TokenRotationHooks(IKubernetesClient client, TimeP
 
         var what = old == 1 ? "the token of a Secret" : $"the tokens of {old} Secrets";
         var refused = _refused.Count == 0 ? "" : $": {string.Join(", ", _refused)}";
-        return old == 0 ? [] : [new RemainingRetiredKeyUsage(retired, what + refused, CanBeReplaced: true)];
+        return old == 0 ? [] : [new RetiredKeyUse(retired, what + refused, CanBeReplaced: true)];
     }
 
     public async Task ReplaceAsync(RotationContext context, Func<string, Task> progress, CancellationToken cancellationToken)

@@ -15,7 +15,7 @@ internal sealed class WorkerTrustStateReader(IKubernetesClient client)
     {
         var registered = await client.ListAllAsync(ResourceTypes.Nodes, null, null, cancellationToken);
         var objects = await client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken);
-        var evicted = (await new EvictedNodeStore(client).ListAsync(cancellationToken))
+        var evicted = (await new EvictedNodes(client).ListAsync(cancellationToken))
             .Select(node => node.Name)
             .ToHashSet(StringComparer.Ordinal);
         var known = objects.Select(node => node.Metadata.Name).ToHashSet(StringComparer.Ordinal);

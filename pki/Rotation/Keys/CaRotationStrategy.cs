@@ -8,28 +8,28 @@ internal sealed class CaRotationStrategy(string name, CaKind kind) : KeyRotation
 {
     internal CaKind Kind { get; } = kind;
 
-    internal override KeyRing Of(ClusterKeySet signers)
+    internal override KeyRing Of(SignerSet signers)
     {
         var ring = signers[Kind];
         return new KeyRing(ring.Active.Fingerprint, ring.Next?.Fingerprint, ring.Retired is [var retired, ..] ? retired.Fingerprint : null);
     }
 
-    internal override ClusterKeySet Publish(ClusterKeySet signers, PkiSettings settings, TimeProvider time) =>
+    internal override SignerSet Publish(SignerSet signers, PkiSettings settings, TimeProvider time) =>
         Publish(signers, CaKeyPair.Create(Kind, settings.KeyAlgorithm, settings.AuthorityValidity, time));
 
-    internal ClusterKeySet Publish(ClusterKeySet signers, CaKeyPair next)
+    internal SignerSet Publish(SignerSet signers, CaKeyPair next)
     {
         _ = Of(signers).Publish(next.Fingerprint);
         return signers.With(Kind, new CaKeyRing { Active = signers[Kind].Active, Next = next });
     }
 
-    internal override ClusterKeySet Activate(ClusterKeySet signers)
+    internal override SignerSet Activate(SignerSet signers)
     {
         _ = Of(signers).Activate();
         return signers.With(Kind, new CaKeyRing { Active = signers[Kind].Next!, Retired = [signers[Kind].Active] });
     }
 
-    internal override ClusterKeySet Drop(ClusterKeySet signers)
+    internal override SignerSet Drop(SignerSet signers)
     {
         _ = Of(signers).Drop();
         return signers.With(Kind, new CaKeyRing { Active = signers[Kind].Active });

@@ -4,15 +4,15 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Rotation.Keys;
 
 /// <summary>The rotation of the key for encryption at rest, identified by the name that prefixes its encrypted values.</summary>
-internal sealed class EncryptionRotationStrategy() : KeyRotationStrategy(RotationTargetNames.Encryption, "encryption key")
+internal sealed class EncryptionRotationStrategy() : KeyRotationStrategy(RotationName.Encryption, "encryption key")
 {
-    internal override KeyRing Of(ClusterKeySet signers)
+    internal override KeyRing Of(SignerSet signers)
     {
         var keys = signers.Encryption;
         return new KeyRing(keys.Active.Name, keys.Next?.Name, keys.Retired is [var retired, ..] ? retired.Name : null);
     }
 
-    internal override ClusterKeySet Publish(ClusterKeySet signers, PkiSettings settings, TimeProvider time)
+    internal override SignerSet Publish(SignerSet signers, PkiSettings settings, TimeProvider time)
     {
         var next = EncryptionKey.CreateNext(settings, time);
         _ = Of(signers).Publish(next.Name);
@@ -23,16 +23,16 @@ internal sealed class EncryptionRotationStrategy() : KeyRotationStrategy(Rotatio
     /// Returns the cluster's keys with the rotation's pending encryption key replaced by a fresh key. The pending key has encrypted nothing
     /// yet.
     /// </summary>
-    internal static ClusterKeySet PublishAnother(ClusterKeySet signers, PkiSettings settings, TimeProvider time) =>
+    internal static SignerSet PublishAnother(SignerSet signers, PkiSettings settings, TimeProvider time) =>
         signers.With(new EncryptionKeys { Active = signers.Encryption.Active, Next = EncryptionKey.CreateNext(settings, time) });
 
-    internal override ClusterKeySet Activate(ClusterKeySet signers)
+    internal override SignerSet Activate(SignerSet signers)
     {
         _ = Of(signers).Activate();
         return signers.With(new EncryptionKeys { Active = signers.Encryption.Next!, Retired = [signers.Encryption.Active] });
     }
 
-    internal override ClusterKeySet Drop(ClusterKeySet signers)
+    internal override SignerSet Drop(SignerSet signers)
     {
         _ = Of(signers).Drop();
         return signers.With(new EncryptionKeys { Active = signers.Encryption.Active });

@@ -6,9 +6,9 @@ internal static class RotationStrategies
 {
     internal static IReadOnlyList<KeyRotationStrategy> All { get; } =
     [
-        new CaRotationStrategy(RotationTargetNames.Cluster, CaKind.Cluster),
-        new CaRotationStrategy(RotationTargetNames.Etcd, CaKind.Etcd),
-        new CaRotationStrategy(RotationTargetNames.FrontProxy, CaKind.FrontProxy),
+        new CaRotationStrategy(RotationName.Cluster, CaKind.Cluster),
+        new CaRotationStrategy(RotationName.Etcd, CaKind.Etcd),
+        new CaRotationStrategy(RotationName.FrontProxy, CaKind.FrontProxy),
         new ServiceAccountRotationStrategy(),
         new EncryptionRotationStrategy(),
     ];

@@ -4,9 +4,9 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Rotation.Keys;
 
 /// <summary>The rotation of the service-account signing key, which is identified by the SHA-256 of its public key.</summary>
-internal sealed class ServiceAccountRotationStrategy() : KeyRotationStrategy(RotationTargetNames.ServiceAccount, "service-account key")
+internal sealed class ServiceAccountRotationStrategy() : KeyRotationStrategy(RotationName.ServiceAccount, "service-account key")
 {
-    internal override KeyRing Of(ClusterKeySet signers)
+    internal override KeyRing Of(SignerSet signers)
     {
         var keys = signers.ServiceAccounts;
         return new KeyRing(
@@ -16,14 +16,14 @@ internal sealed class ServiceAccountRotationStrategy() : KeyRotationStrategy(Rot
         );
     }
 
-    internal override ClusterKeySet Publish(ClusterKeySet signers, PkiSettings settings, TimeProvider time)
+    internal override SignerSet Publish(SignerSet signers, PkiSettings settings, TimeProvider time)
     {
         var next = PrivateKey.Create(settings.KeyAlgorithm);
         _ = Of(signers).Publish(next.PublicKeyFingerprint);
         return signers.With(new ServiceAccountKeys { Active = signers.ServiceAccounts.Active, Next = next });
     }
 
-    internal override ClusterKeySet Activate(ClusterKeySet signers)
+    internal override SignerSet Activate(SignerSet signers)
     {
         _ = Of(signers).Activate();
         return signers.With(
@@ -35,7 +35,7 @@ internal sealed class ServiceAccountRotationStrategy() : KeyRotationStrategy(Rot
         );
     }
 
-    internal override ClusterKeySet Drop(ClusterKeySet signers)
+    internal override SignerSet Drop(SignerSet signers)
     {
         _ = Of(signers).Drop();
         return signers.With(new ServiceAccountKeys { Active = signers.ServiceAccounts.Active });

@@ -18,14 +18,13 @@ public sealed class UserSuppliedCaReader(IKubernetesClient api)
     /// <exception cref="CpctlException">Exit code 2: the files are missing or not a usable CA, or the name is not that of a CA.</exception>
     public static CaKeyPair Read(string name, string directory, DateTimeOffset now)
     {
-        if (RotationTargetNames.Authority(name) is not { } kind)
+        if (RotationName.Authority(name) is not { } kind)
         {
             throw new CpctlException(
                 ExitCode.BadInput,
                 $"--pki does not work for {name}",
                 "it provides a CA, "
-                    + "and the CAs are "
-                    + $"{string.Join(", ", RotationTargetNames.All.Where(other => RotationTargetNames.Authority(other) is not null))}",
+                    + $"and the CAs are {string.Join(", ", RotationName.All.Where(other => RotationName.Authority(other) is not null))}",
                 "cpctl generates service-account keys and encryption keys: rotate them without --pki."
             );
         }
@@ -51,7 +50,7 @@ public sealed class UserSuppliedCaReader(IKubernetesClient api)
             .Any(certificate => certificate.Fingerprint == brought.Fingerprint);
         IReadOnlyList<string> problems = reported
             ? [$"{brought.Certificate.Subject} is already a CA of this cluster"]
-            : UserSuppliedCaValidator.Problems(brought, RotationTargetNames.Authority(name)!.Value, published);
+            : UserSuppliedCaValidator.Problems(brought, RotationName.Authority(name)!.Value, published);
         if (problems.Count > 0)
             throw Unfit(name, ExitCode.Refused, problems);
     }
@@ -59,7 +58,7 @@ public sealed class UserSuppliedCaReader(IKubernetesClient api)
     /// <summary>Describes the CA for <c>--dry-run</c>.</summary>
     public static string Text(CaKeyPair brought)
     {
-        var end = ReadableTimeFormatter.Minutes(new DateTimeOffset(brought.Certificate.NotAfter));
+        var end = ReadableTime.Minutes(new DateTimeOffset(brought.Certificate.NotAfter));
         var signer = brought.Issuers.Count == 0 ? "a root" : $"signed by {brought.Certificate.Issuer}";
         return $"  the new one: {brought.Certificate.Subject}, {signer}, valid to {end}, sha256 {brought.Fingerprint}";
     }
@@ -67,7 +66,7 @@ public sealed class UserSuppliedCaReader(IKubernetesClient api)
     private static CpctlException Unfit(string name, ExitCode code, IEnumerable<string> problems) =>
         new(
             code,
-            $"this can't be the next {RotationTargetNames.Title(name)}",
+            $"this can't be the next {RotationName.Title(name)}",
             string.Join('\n', problems),
             "Use another CA, or omit --pki to let cpctl generate one. "
                 + "`cpctl certs inspect FILE` describes a certificate. Nothing was sent, and nothing was changed."
@@ -76,8 +75,8 @@ public sealed class UserSuppliedCaReader(IKubernetesClient api)
     /// <summary>Reads the cluster and front-proxy CAs from their ConfigMaps. The etcd CA is not published.</summary>
     private async Task<IReadOnlyList<(CaKind Kind, X509Certificate2 Certificate)>> PublicAsync(CancellationToken cancellationToken)
     {
-        var cluster = ClusterInfoConfigMap.AuthoritiesOf(
-            await api.TryGetAsync(ResourceTypes.ConfigMaps, ClusterInfoConfigMap.Namespace, ClusterInfoConfigMap.Name, cancellationToken)
+        var cluster = ClusterInfo.AuthoritiesOf(
+            await api.TryGetAsync(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name, cancellationToken)
         );
         var extensions = await api.TryGetAsync(ResourceTypes.ConfigMaps, ExtensionsNamespace, Extensions, cancellationToken);
         return
@@ -88,5 +87,5 @@ public sealed class UserSuppliedCaReader(IKubernetesClient api)
     }
 
     private static IEnumerable<(CaKind Kind, X509Certificate2 Certificate)> Of(CaKind kind, string? pem) =>
-        pem is null ? [] : CaBundleParser.Read(pem).Select(certificate => (kind, certificate));
+        pem is null ? [] : AuthorityBundle.Read(pem).Select(certificate => (kind, certificate));
 }

@@ -108,15 +108,9 @@ internal sealed class UserSuppliedCaSecret(IKubernetesClient client)
         CancellationToken cancellationToken
     )
     {
-        var info = await client.TryGetAsync(
-            ResourceTypes.ConfigMaps,
-            ClusterInfoConfigMap.Namespace,
-            ClusterInfoConfigMap.Name,
-            cancellationToken
-        );
-        var authorities = CaBundleParser.Read(
-            ClusterInfoConfigMap.AuthoritiesOf(info)
-                ?? throw CannotBeSealed($"ConfigMap {ClusterInfoConfigMap.Namespace}/{ClusterInfoConfigMap.Name} contains no CA")
+        var info = await client.TryGetAsync(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name, cancellationToken);
+        var authorities = AuthorityBundle.Read(
+            ClusterInfo.AuthoritiesOf(info) ?? throw CannotBeSealed($"ConfigMap {ClusterInfo.Namespace}/{ClusterInfo.Name} contains no CA")
         );
         return SignersSecretSignature.Of(signers) is { } signed && signed.IsSignedBy(authorities, clusterId)
             ? signed.Genuine(signers)

@@ -23,7 +23,7 @@ internal static class UserSuppliedCaValidator
         var own = same.Where(other => other.Kind == kind).ToList();
         return
         [
-            .. own.Any(other => CaBundleParser.Fingerprint(other.Certificate) == brought.Fingerprint)
+            .. own.Any(other => AuthorityBundle.Fingerprint(other.Certificate) == brought.Fingerprint)
                 ? [$"{brought.Certificate.Subject} is the {Title(kind)} already"]
             : own.Count > 0
                 ?
@@ -46,7 +46,7 @@ internal static class UserSuppliedCaValidator
     /// Returns the reasons why a user-supplied CA can't be used. It is validated as for a new cluster, and checked for conflicts with every
     /// CA that the cluster already trusts.
     /// </summary>
-    internal static IReadOnlyList<string> Problems(CaKeyPair brought, CaKind kind, ClusterKeySet signers, DateTimeOffset now) =>
+    internal static IReadOnlyList<string> Problems(CaKeyPair brought, CaKind kind, SignerSet signers, DateTimeOffset now) =>
         [
             .. CaCertificateValidator.Problems([brought.Certificate, .. brought.Issuers], brought.Certificate.Subject, now),
             .. Problems(
@@ -56,5 +56,5 @@ internal static class UserSuppliedCaValidator
             ),
         ];
 
-    private static string Title(CaKind kind) => RotationTargetNames.Title(RotationTargetNames.Of(kind));
+    private static string Title(CaKind kind) => RotationName.Title(RotationName.Of(kind));
 }

@@ -37,7 +37,7 @@ internal static class EncryptionConfigChangeDetector
     /// The settings for a replacement key. While the spec's new KMS does not answer, they may still name the pending key's KMS.
     /// </param>
     public static bool IsWithdrawn(RotationContext context, Func<PkiSettings> settings) =>
-        context.Rotation.Name == RotationTargetNames.Encryption
+        context.Rotation.Name == RotationName.Encryption
         && context.Signers.Encryption.Next?.Kms is { } kms
         && kms != context.ControlPlane.Spec.Encryption.Kms
         && kms != settings().Kms;

@@ -34,7 +34,7 @@ internal static class KmsReadiness
         IEnumerable<ControlPlaneNode> nodes
     )
     {
-        if (context.Rotation.Name != RotationTargetNames.Encryption)
+        if (context.Rotation.Name != RotationName.Encryption)
             return null;
         var keys = context.Signers.Encryption;
         return next switch

@@ -51,7 +51,7 @@ internal sealed class NextRotationSelector(
     /// </summary>
     /// <param name="controlPlane">A ControlPlane with pending rotation work.</param>
     /// <param name="signers">The cluster's published CAs and keys.</param>
-    public KeyRotationStatus Next(ControlPlane controlPlane, ClusterKeySet signers)
+    public KeyRotationStatus Next(ControlPlane controlPlane, SignerSet signers)
     {
         if (Running(controlPlane) is { } running)
             return running;
@@ -88,8 +88,7 @@ internal sealed class NextRotationSelector(
     /// Computes the generation (change counter) that the cluster's keys had when the running rotation began. Each phase so far has added
     /// one generation, and only one rotation runs at a time.
     /// </summary>
-    private static long BeganAt(ClusterKeySet signers, RotationPhase phase) =>
-        signers.Generation - (phase == RotationPhase.Publishing ? 1 : 2);
+    private static long BeganAt(SignerSet signers, RotationPhase phase) => signers.Generation - (phase == RotationPhase.Publishing ? 1 : 2);
 
     private ScheduledRotation? NextByItself(ControlPlane controlPlane)
     {

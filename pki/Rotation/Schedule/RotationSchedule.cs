@@ -30,14 +30,14 @@ internal static class RotationSchedule
     /// <summary>Lists each key's rotation interval. Rotations that are due at the same time run in this order.</summary>
     private static IEnumerable<(string Name, string? Interval)> Intervals(RotationIntervals every) =>
         [
-            (RotationTargetNames.Encryption, every.Encryption),
-            (RotationTargetNames.ServiceAccount, every.ServiceAccount),
-            (RotationTargetNames.FrontProxy, every.FrontProxy),
-            (RotationTargetNames.Etcd, every.Etcd),
-            (RotationTargetNames.Cluster, every.Cluster),
+            (RotationName.Encryption, every.Encryption),
+            (RotationName.ServiceAccount, every.ServiceAccount),
+            (RotationName.FrontProxy, every.FrontProxy),
+            (RotationName.Etcd, every.Etcd),
+            (RotationName.Cluster, every.Cluster),
         ];
 }
 
-/// <param name="Name">One of <see cref="RotationTargetNames"/>.</param>
+/// <param name="Name">One of <see cref="RotationName"/>.</param>
 /// <param name="At">When it is due.</param>
 internal sealed record ScheduledRotation(string Name, DateTimeOffset At);

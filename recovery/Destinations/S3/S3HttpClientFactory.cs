@@ -11,7 +11,7 @@ internal sealed class S3HttpClientFactory(HttpMessageHandler handler) : HttpClie
     /// <summary>How long a request may wait for its response to start: enough to upload an 8 MiB part at 70 kB/s.</summary>
     private static readonly TimeSpan AnswerWithin = TimeSpan.FromMinutes(2);
 
-    private readonly HttpClient _http = NetworkConnector.Current.Client(handler, AnswerWithin);
+    private readonly HttpClient _http = Network.Current.Client(handler, AnswerWithin);
 
     /// <param name="authorities">Trusted CAs as PEM; null for the system's.</param>
     public static HttpMessageHandler Handler(string? authorities) => ProxySelector.OfProcess.Apply(Sockets(authorities));

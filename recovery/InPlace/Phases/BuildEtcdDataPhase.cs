@@ -17,7 +17,7 @@ internal sealed class BuildEtcdDataPhase(RecoveryContext recovery, InPlaceRestor
     public string Name => InPlacePhaseNames.Data;
 
     /// <param name="highest">The highest etcd revision that clients may have seen. The restored etcd must start above it.</param>
-    public static RevisionBumpOptions BumpAbove(long highest) => new(RestoredDataDirectoryBuilder.Bump, RenewsKeys: true, Above: highest);
+    public static RevisionBump BumpAbove(long highest) => new(RestoredDirBuilder.Bump, RenewsKeys: true, Above: highest);
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
@@ -33,15 +33,7 @@ internal sealed class BuildEtcdDataPhase(RecoveryContext recovery, InPlaceRestor
         try
         {
             var content = await Task.Run(
-                () =>
-                    RestoredDataDirectoryBuilder.Build(
-                        snapshot,
-                        building,
-                        recovery.Member,
-                        bump,
-                        InPlaceEtcdKeyFilter.Edit,
-                        cancellationToken
-                    ),
+                () => RestoredDirBuilder.Build(snapshot, building, recovery.Member, bump, InPlaceKeyFilter.Edit, cancellationToken),
                 cancellationToken
             );
             var built =

@@ -26,7 +26,7 @@ internal sealed class CopyEtcdKeysPhase(RecoveryContext recovery, InPlaceRestore
         // Skip this phase if the keys were already copied, because API servers may have changed them since then.
         if (File.Exists(recovery.Files.Filled))
             return;
-        new StaticPodsStoppedForRecovery(recovery.Paths, recovery.Files).PutBack(ComponentNames.Etcd);
+        new StoppedManifests(recovery.Paths, recovery.Files).PutBack(ComponentNames.Etcd);
         using var etcd = EtcdConnection.Connect(EtcdConnection.LocalUrl, recovery.Paths);
         await recovery
             .Wait(ComponentNames.Etcd)
@@ -67,7 +67,7 @@ internal sealed class CopyEtcdKeysPhase(RecoveryContext recovery, InPlaceRestore
             throw new CpctlException(
                 ExitCode.Failed,
                 "another etcd answers on this node",
-                $"it is of cluster {EtcdIdFormatter.ToText(status.ClusterId)}",
+                $"it is of cluster {MemberId.ToText(status.ClusterId)}",
                 "Stop it, then run the same command again."
             );
         }

@@ -32,8 +32,8 @@ internal sealed class StopOldEtcdPhase(RecoveryContext recovery, EtcdClientPool 
         var stop = new ComponentStopper(recovery);
         if (!File.Exists(recovery.Files.Present))
         {
-            await new DisruptionLockRunner(new EtcdDisruptionGateStore(pool), [_own], recovery.Time, Report).RunAsync(
-                new DisruptionRequest(recovery.Node.Name, DisruptionKinds.Restore, EtcdIdFormatter.ToText(recovery.Member.ClusterId)),
+            await new DisruptionLockRunner(new EtcdGateStore(pool), [_own], recovery.Time, Report).RunAsync(
+                new DisruptionRequest(recovery.Node.Name, DisruptionKinds.Restore, MemberId.ToText(recovery.Member.ClusterId)),
                 () => ShrinkAsync(stop, progress, cancellationToken),
                 cancellationToken
             );
@@ -43,7 +43,7 @@ internal sealed class StopOldEtcdPhase(RecoveryContext recovery, EtcdClientPool 
             recovery.Record(Name, "read", $"{present.Values.Count} keys stay as they are at revision {present.Revision}");
         }
 
-        await stop.RunAsync(StaticPodsStoppedForRecovery.Order, progress, cancellationToken);
+        await stop.RunAsync(StoppedManifests.Order, progress, cancellationToken);
 
         Task Report(string text)
         {
@@ -112,7 +112,7 @@ internal sealed class StopOldEtcdPhase(RecoveryContext recovery, EtcdClientPool 
             case ShrinkToSingleMemberStep.TakeLeadership lead:
                 return $"moving leadership here from {lead.Name}";
             case ShrinkToSingleMemberStep.Remove remove:
-                recovery.Record(Name, "removed", $"{remove.Name} ({EtcdIdFormatter.ToText(remove.MemberId)})");
+                recovery.Record(Name, "removed", $"{remove.Name} ({MemberId.ToText(remove.MemberId)})");
                 return $"removing {remove.Name} from etcd";
             case ShrinkToSingleMemberStep.Wait wait:
                 return wait.Reason;

@@ -20,10 +20,10 @@ internal static class AbortPhase
     )
     {
         progress.Begin(Name);
-        RecoveryAbortMarkerFile.Write(recovery, Name);
+        AbortMarker.Write(recovery, Name);
         await undo();
         progress.Report("restarting what was stopped");
-        new StaticPodsStoppedForRecovery(recovery.Paths, recovery.Files).PutBack();
+        new StoppedManifests(recovery.Paths, recovery.Files).PutBack();
         progress.Report("done");
         recovery.Journal.Append(Name, null, PhaseJournalState.Done);
         await new RecoveryCleanupPhase(recovery).RunAsync(progress, cancellationToken);

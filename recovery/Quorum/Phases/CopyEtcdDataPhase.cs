@@ -11,7 +11,7 @@ internal sealed class CopyEtcdDataPhase(RecoveryContext recovery) : IPhase
 {
     private const string Step = "log";
 
-    public string Name => QuorumRecoveryPhaseNames.Copy;
+    public string Name => RecoverPhaseNames.Copy;
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {

@@ -7,7 +7,7 @@ namespace Cpctl.Recovery.Quorum.Phases;
 /// </summary>
 internal sealed class RecoveryCleanupPhase(RecoveryContext recovery) : IPhase
 {
-    public string Name => QuorumRecoveryPhaseNames.Done;
+    public string Name => RecoverPhaseNames.Done;
 
     public Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {

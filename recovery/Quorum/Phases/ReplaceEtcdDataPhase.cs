@@ -16,7 +16,7 @@ namespace Cpctl.Recovery.Quorum.Phases;
 /// <param name="check">Throws if the other members are back. This is the last check before the point of no return.</param>
 internal sealed class ReplaceEtcdDataPhase(RecoveryContext recovery, long knownEpoch, Func<CancellationToken, Task> check) : IPhase
 {
-    public string Name => QuorumRecoveryPhaseNames.Data;
+    public string Name => RecoverPhaseNames.Data;
 
     public bool PausesBackups { get; init; }
 
@@ -56,16 +56,9 @@ internal sealed class ReplaceEtcdDataPhase(RecoveryContext recovery, long knownE
         // Delete the half-built data directory of a killed run. That is safe, because no etcd has ever started on it.
         if (Directory.Exists(recovery.Files.Building))
             Directory.Delete(recovery.Files.Building, recursive: true);
-        var bump = new RevisionBumpOptions(RestoredDataDirectoryBuilder.Bump, Above: above);
+        var bump = new RevisionBump(RestoredDirBuilder.Bump, Above: above);
         var editor = new RecoveryEtcdKeyEditor(recovery.Member, epoch, PausesBackups);
-        var content = RestoredDataDirectoryBuilder.Build(
-            database,
-            recovery.Files.Building,
-            recovery.Member,
-            bump,
-            editor.Edit,
-            cancellationToken
-        );
+        var content = RestoredDirBuilder.Build(database, recovery.Files.Building, recovery.Member, bump, editor.Edit, cancellationToken);
         var served = long.Parse(File.ReadAllText(recovery.Files.Replayed), CultureInfo.InvariantCulture);
         if (content.OldRevision < served)
         {

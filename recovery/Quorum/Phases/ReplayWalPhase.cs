@@ -13,7 +13,7 @@ internal sealed class ReplayWalPhase(RecoveryContext recovery) : IPhase
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(15);
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(30);
 
-    public string Name => QuorumRecoveryPhaseNames.Replay;
+    public string Name => RecoverPhaseNames.Replay;
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
@@ -21,7 +21,7 @@ internal sealed class ReplayWalPhase(RecoveryContext recovery) : IPhase
         var manifest = recovery.Paths.Manifest(WalReplayEtcd.PodName);
         if (!files.IsRebuilt && !File.Exists(files.Replayed))
         {
-            var manifests = new StaticPodsStoppedForRecovery(recovery.Paths, files);
+            var manifests = new StoppedManifests(recovery.Paths, files);
             if (manifests.PodsOf(ComponentNames.Etcd) is not [.., var node])
                 throw UnusableEtcdDataError.Unusable(recovery.Paths, new IOException("there is no manifest of etcd"));
 

@@ -12,13 +12,13 @@ internal sealed class StartStaticPodsPhase(RecoveryContext recovery) : IPhase
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(10);
 
-    public string Name => QuorumRecoveryPhaseNames.Start;
+    public string Name => RecoverPhaseNames.Start;
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
-        new StaticPodsStoppedForRecovery(recovery.Paths, recovery.Files).PutBack();
+        new StoppedManifests(recovery.Paths, recovery.Files).PutBack();
         using var etcd = EtcdConnection.Connect(EtcdConnection.LocalUrl, recovery.Paths);
-        using var api = LocalApiServerAccess.Connect(recovery.Paths, recovery.Time);
+        using var api = LocalApi.Connect(recovery.Paths, recovery.Time);
         await recovery
             .Wait(ComponentNames.Etcd, ComponentNames.ApiServer)
             .UntilAsync(
@@ -27,8 +27,7 @@ internal sealed class StartStaticPodsPhase(RecoveryContext recovery) : IPhase
                 async token =>
                     await EtcdConnection.FaultAsync(etcd.Member, token) is not null
                         ? await recovery.DescribeAsync(ComponentNames.Etcd, token)
-                    : await LocalApiServerAccess.FaultAsync(api, token) is not null
-                        ? await recovery.DescribeAsync(ComponentNames.ApiServer, token)
+                    : await LocalApi.FaultAsync(api, token) is not null ? await recovery.DescribeAsync(ComponentNames.ApiServer, token)
                     : null,
                 progress.Report,
                 "Correct the problem that its log shows, then run the same command again to continue. "

@@ -8,13 +8,13 @@ namespace Cpctl.Recovery.Quorum.Phases;
 /// </summary>
 internal sealed class StopStaticPodsPhase(RecoveryContext recovery) : IPhase
 {
-    public string Name => QuorumRecoveryPhaseNames.Stop;
+    public string Name => RecoverPhaseNames.Stop;
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
         if (recovery.Files.IsRebuilt)
             return;
-        await new ComponentStopper(recovery).RunAsync(StaticPodsStoppedForRecovery.Order, progress, cancellationToken);
+        await new ComponentStopper(recovery).RunAsync(StoppedManifests.Order, progress, cancellationToken);
 
         // Request a kubelet restart, which resets the back-off of the pods that have been crash-looping without etcd.
         KubeletRestartRequester.Request(recovery.Paths);

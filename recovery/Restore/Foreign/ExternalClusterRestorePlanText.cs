@@ -8,11 +8,11 @@ namespace Cpctl.Recovery.Restore.Foreign;
 /// <summary>Formats the plan of <c>cpctl restore --pki</c> for the user.</summary>
 internal static class ExternalClusterRestorePlanText
 {
-    public static string Of(BootstrapRequestResolver.ResolvedBootstrapRequest request, ExternalClusterSnapshot snapshot)
+    public static string Of(BootstrapRequestResolver.BootstrapInput request, ExternalClusterSnapshot snapshot)
     {
         var (record, facts) = (request.Record, snapshot.Facts.RestoredOn(request.Record.NodeName));
         var spec = record.ControlPlane.Spec;
-        return EscapedTerminalLine.Of(
+        return TerminalLine.Of(
             $"""
             restore would {(
                 request.IsResumed ? "go on to make" : "make"
@@ -24,7 +24,7 @@ internal static class ExternalClusterRestorePlanText
                 spec.ControlPlaneEndpoint
             )}: it must lead to this machine
               etcd        revision {snapshot.Revision} becomes {snapshot.Revision
-                + RestoredDataDirectoryBuilder.Bump}, and earlier revisions count as compacted
+                + RestoredDirBuilder.Bump}, and earlier revisions count as compacted
               Secrets     {Secrets(facts)}
               image       {spec.Images.Cpctl}
               taken out   {Names(facts.ControlPlaneNodes)}
@@ -45,7 +45,7 @@ internal static class ExternalClusterRestorePlanText
 
     private static string Before(string? old, string? now) => old is null || old == now ? "" : $", before {old}";
 
-    private static string Secrets(ExternalClusterSnapshotContent facts) =>
+    private static string Secrets(ForeignSnapshotContent facts) =>
         facts.SecretKeys.Count == 0
             ? "not encrypted; new and changed Secrets will be"
             : $"read with {string.Join(", ", facts.SecretKeys.Select(key => key.Name))}, written with a new key";

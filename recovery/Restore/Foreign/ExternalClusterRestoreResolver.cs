@@ -12,7 +12,7 @@ namespace Cpctl.Recovery.Restore.Foreign;
 /// <summary>
 /// Resolves the restore request from the snapshot, the configuration, this machine and the saved settings of an interrupted run.
 /// </summary>
-internal sealed class ExternalClusterRestoreResolver(IHost host, ICriClient cri, NodePaths paths)
+internal sealed class ExternalClusterRestoreResolver(IHost host, ICri cri, NodePaths paths)
 {
     /// <summary>
     /// The first value of the epoch, which counts a cluster's bootstraps, restores and recoveries. A cluster that cpctl did not create has
@@ -23,14 +23,14 @@ internal sealed class ExternalClusterRestoreResolver(IHost host, ICriClient cri,
     /// <param name="snapshot">A description that uniquely identifies the snapshot.</param>
     /// <param name="config">The user's configuration, with schema defaults applied.</param>
     /// <exception cref="CpctlException">Exit code 2: bad input. Exit code 3: this node has another unfinished command.</exception>
-    public async Task<BootstrapRequestResolver.ResolvedBootstrapRequest> ResolveAsync(
+    public async Task<BootstrapRequestResolver.BootstrapInput> ResolveAsync(
         RestoreArguments arguments,
         string snapshot,
         ControlPlane config,
         CancellationToken cancellationToken
     )
     {
-        var node = NodeNameAndAddress.From(arguments.NodeName, arguments.NodeIp, host);
+        var node = NodeNaming.From(arguments.NodeName, arguments.NodeIp, host);
         var given = new SavedBootstrapSettings(node.Name, node.Ip, config, config, new RestoreOrigin(snapshot, LastRevision: 0, FirstEpoch))
         {
             SecondIp = node.In(config.Spec, host).SecondIp,
@@ -39,21 +39,14 @@ internal sealed class ExternalClusterRestoreResolver(IHost host, ICriClient cri,
         {
             RestoreRequestResolver.RefuseOther(begun, node, snapshot);
             RefuseDrift(begun, given);
-            return new BootstrapRequestResolver.ResolvedBootstrapRequest(begun, IsResumed: true, AlreadyDone: null);
+            return new BootstrapRequestResolver.BootstrapInput(begun, IsResumed: true, AlreadyDone: null);
         }
 
         RestoreRequestResolver.RefuseMember(paths, isBundle: false);
 
         var existing = config with { Spec = KubeProxyEnabledDefault.OfExistingCluster(config.Spec, isOwn: false) };
         var completed = await new NewClusterDefaults(cri).CompleteAsync(existing, node, cancellationToken);
-        return new BootstrapRequestResolver.ResolvedBootstrapRequest(
-            given with
-            {
-                ControlPlane = completed,
-            },
-            IsResumed: false,
-            AlreadyDone: null
-        );
+        return new BootstrapRequestResolver.BootstrapInput(given with { ControlPlane = completed }, IsResumed: false, AlreadyDone: null);
     }
 
     private static void RefuseDrift(SavedBootstrapSettings begun, SavedBootstrapSettings given)

@@ -27,15 +27,15 @@ internal sealed class ExternalClusterSnapshot : IClusterRestoreSource
     private ExternalClusterSnapshot(
         IByteSource file,
         SnapshotReport report,
-        ExternalClusterSnapshotContent facts,
+        ForeignSnapshotContent facts,
         string prefix,
         IReadOnlyList<EncryptionKey> keys,
-        ClusterKeySet signers
+        SignerSet signers
     ) => (_file, _report, Facts, _prefix, _keys, Signers) = (file, report, facts, prefix, keys, signers);
 
-    public ExternalClusterSnapshotContent Facts { get; }
+    public ForeignSnapshotContent Facts { get; }
 
-    public ClusterKeySet Signers { get; }
+    public SignerSet Signers { get; }
 
     /// <summary>Lines that say how the restored spec differs from the old cluster's settings.</summary>
     public IReadOnlyList<string> Notes { get; private init; } = [];
@@ -68,14 +68,14 @@ internal sealed class ExternalClusterSnapshot : IClusterRestoreSource
     /// </summary>
     public void SaveSigners(NodePaths paths)
     {
-        if (ClusterKeySet.TryLoad(paths)?.Cluster.Active.Fingerprint != Signers.Cluster.Active.Fingerprint)
+        if (SignerSet.TryLoad(paths)?.Cluster.Active.Fingerprint != Signers.Cluster.Active.Fingerprint)
             Signers.Save(paths);
     }
 
-    public string Plan(BootstrapRequestResolver.ResolvedBootstrapRequest request) => ExternalClusterRestorePlanText.Of(request, this);
+    public string Plan(BootstrapRequestResolver.BootstrapInput request) => ExternalClusterRestorePlanText.Of(request, this);
 
     /// <summary>
-    /// The component files from Secrets and ConfigMaps. Empty, because <see cref="ClusterConfigFileLoader.ReadForeignClusterAsync"/>
+    /// The component files from Secrets and ConfigMaps. Empty, because <see cref="ConfigFile.ReadForeignClusterAsync"/>
     /// rejects a configuration that names any.
     /// </summary>
     public IReadOnlyList<RevisionFile> SourcedFiles => [];
@@ -84,19 +84,12 @@ internal sealed class ExternalClusterSnapshot : IClusterRestoreSource
 
     public void Build(RestoredSpec spec, string directory, RestoredMember member, CancellationToken cancellationToken)
     {
-        var editor = new ExternalClusterEtcdKeyEditor(
+        var editor = new ForeignEtcdKeyEditor(
             Facts.RestoredOn(spec.Node?.Name),
             new EtcdPrefixMapper(_prefix),
             new EtcdValueDecryptor(_keys)
         );
-        RestoredDataDirectoryBuilder.Build(
-            _file,
-            directory,
-            member,
-            new RevisionBumpOptions(RestoredDataDirectoryBuilder.Bump),
-            editor.Edit,
-            cancellationToken
-        );
+        RestoredDirBuilder.Build(_file, directory, member, new RevisionBump(RestoredDirBuilder.Bump), editor.Edit, cancellationToken);
     }
 
     /// <summary>Closes the snapshot's file, unless it belongs to a bundle, which stays open.</summary>
@@ -112,12 +105,12 @@ internal sealed class ExternalClusterSnapshot : IClusterRestoreSource
     ) => BackupErrorTranslator.ExplainAsync(path, () =>
         {
             var (report, spec, keys) = (bundle.Report.Snapshot!, kubeadm.ControlPlane.Spec, kubeadm.Encryption.Keys);
-            var facts = ExternalClusterSnapshotContent.Read(bundle.Snapshot, EtcdPrefix.Of(spec), keys, cancellationToken) with
+            var facts = ForeignSnapshotContent.Read(bundle.Snapshot, EtcdPrefix.Of(spec), keys, cancellationToken) with
             {
                 Kubeadm = kubeadm.Original,
             };
             Require(
-                ExternalClusterConfigValidator.Problems(
+                ForeignConfigurationCheck.Problems(
                     facts,
                     report.Database.WrittenFor,
                     spec,
@@ -162,24 +155,18 @@ internal sealed class ExternalClusterSnapshot : IClusterRestoreSource
             var report = await SnapshotFileInspector.InspectAsync(path, cancellationToken);
             if (!report.IsIntact)
                 throw new InvalidDataException($"it is damaged: {report.Damage.First().What}");
-            RevisionOverflowGuard.Raise(report.Database.LastRevision, RestoredDataDirectoryBuilder.Bump);
+            RevisionOverflowGuard.Raise(report.Database.LastRevision, RestoredDirBuilder.Bump);
             var pki = KubeadmPkiReader.Read(given.Pki, time.GetUtcNow());
             var encryption = Encryption(given.EncryptionConfig);
             var prefix = EtcdPrefix.Of(spec);
             var file = new FileByteSource(path);
             try
             {
-                var facts = ExternalClusterSnapshotContent.Read(file, prefix, encryption.Keys, cancellationToken);
+                var facts = ForeignSnapshotContent.Read(file, prefix, encryption.Keys, cancellationToken);
                 Require([
                     .. pki.Problems,
                     .. encryption.Problems,
-                    .. ExternalClusterConfigValidator.Problems(
-                        facts,
-                        report.Database.WrittenFor,
-                        spec,
-                        given.Config,
-                        given.EncryptionConfig
-                    ),
+                    .. ForeignConfigurationCheck.Problems(facts, report.Database.WrittenFor, spec, given.Config, given.EncryptionConfig),
                 ]);
                 var signers = pki.ToSigners(facts.SecretKeys, PkiSettings.From(spec, spec.ControlPlaneEndpoint ?? ""), time);
                 return new ExternalClusterSnapshot(file, report, facts, prefix, encryption.Keys, signers);

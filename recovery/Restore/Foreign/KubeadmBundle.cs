@@ -30,7 +30,7 @@ internal sealed record KubeadmBundle(
         var stored = Stored(bundle);
         var spec = patch is null ? stored : SpecPatch.Merge(stored, patch.Fields);
         return new(
-            ClusterConfigFileLoader.ForeignCluster(spec, patch is null ? "the backup's spec" : "the backup's spec with this patch"),
+            ConfigFile.ForeignCluster(spec, patch is null ? "the backup's spec" : "the backup's spec with this patch"),
             KubeadmSettings.Of(stored, "version") with
             {
                 Endpoint = bundle.Report.Manifest.Cluster.Endpoint,
@@ -46,8 +46,7 @@ internal sealed record KubeadmBundle(
     {
         try
         {
-            return (YamlJsonConverter.Read(Encoding.UTF8.GetString(bundle.File(BundleLayout.ControlPlane) ?? [])) as JsonObject)?["spec"]
-                    as JsonObject
+            return (Yaml.Read(Encoding.UTF8.GetString(bundle.File(BundleLayout.ControlPlane) ?? [])) as JsonObject)?["spec"] as JsonObject
                 ?? throw new InvalidDataException($"it has no {BundleLayout.ControlPlane}");
         }
         catch (YamlFormatException e)

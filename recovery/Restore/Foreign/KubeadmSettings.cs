@@ -12,7 +12,7 @@ internal sealed record KubeadmSettings(string? Version, string? Endpoint, string
     {
         try
         {
-            return YamlJsonConverter.Read(clusterConfiguration) is JsonObject root ? Of(root, "kubernetesVersion") : null;
+            return Yaml.Read(clusterConfiguration) is JsonObject root ? Of(root, "kubernetesVersion") : null;
         }
         catch (YamlFormatException)
         {

@@ -23,7 +23,7 @@ internal static class StoredObjectReader
 
     /// <returns>The string field; null if it is absent.</returns>
     /// <exception cref="InvalidDataException">The value is neither protobuf nor JSON.</exception>
-    public static string? Text(ReadOnlySpan<byte> value, IReadOnlyList<StoredObjectField> path)
+    public static string? Text(ReadOnlySpan<byte> value, IReadOnlyList<ObjectField> path)
     {
         if (!value.StartsWith(Magic))
             return Json(value, path) is JsonValue text && text.TryGetValue<string>(out var read) ? read : null;
@@ -33,7 +33,7 @@ internal static class StoredObjectReader
 
     /// <returns>The string map; empty if it is absent.</returns>
     /// <exception cref="InvalidDataException">The value is neither protobuf nor JSON.</exception>
-    public static IReadOnlyDictionary<string, string> Map(ReadOnlySpan<byte> value, IReadOnlyList<StoredObjectField> path)
+    public static IReadOnlyDictionary<string, string> Map(ReadOnlySpan<byte> value, IReadOnlyList<ObjectField> path)
     {
         var map = new Dictionary<string, string>(StringComparer.Ordinal);
         if (!value.StartsWith(Magic))
@@ -57,7 +57,7 @@ internal static class StoredObjectReader
     public static IReadOnlyDictionary<string, byte[]> SecretData(ReadOnlySpan<byte> value)
     {
         if (value.StartsWith(Magic))
-            return Entries(value, StoredObjectFieldPaths.SecretData);
+            return Entries(value, ObjectFields.SecretData);
         try
         {
             return JsonSerializer.Deserialize(value, ApiJson.Default.Secret)?.Data ?? new Dictionary<string, byte[]>();
@@ -68,7 +68,7 @@ internal static class StoredObjectReader
         }
     }
 
-    private static Dictionary<string, byte[]> Entries(ReadOnlySpan<byte> value, IReadOnlyList<StoredObjectField> path)
+    private static Dictionary<string, byte[]> Entries(ReadOnlySpan<byte> value, IReadOnlyList<ObjectField> path)
     {
         var map = new Dictionary<string, byte[]>(StringComparer.Ordinal);
         var entries = new ProtoReader(Message(value, [.. path.Take(path.Count - 1)]));
@@ -81,7 +81,7 @@ internal static class StoredObjectReader
         return map;
     }
 
-    private static ReadOnlySpan<byte> Message(ReadOnlySpan<byte> value, IReadOnlyList<StoredObjectField> path)
+    private static ReadOnlySpan<byte> Message(ReadOnlySpan<byte> value, IReadOnlyList<ObjectField> path)
     {
         var message = Find(value[Magic.Length..], Raw);
         foreach (var field in path)
@@ -102,7 +102,7 @@ internal static class StoredObjectReader
         return found;
     }
 
-    private static JsonNode? Json(ReadOnlySpan<byte> value, IReadOnlyList<StoredObjectField> path)
+    private static JsonNode? Json(ReadOnlySpan<byte> value, IReadOnlyList<ObjectField> path)
     {
         try
         {

@@ -100,8 +100,8 @@ internal static class RestoredAccessWarning
             ? [$"{label}: {string.Join(", ", names.Take(MostNames))}{(names.Count > MostNames ? More(names.Count - MostNames) : "")}"]
             : [];
 
-    private static string More(int count) => EscapedTerminalLine.Of($" and {count} more (`cpctl backup diff` lists them)");
+    private static string More(int count) => TerminalLine.Of($" and {count} more (`cpctl backup diff` lists them)");
 
     private static string Block(string heading, IEnumerable<string> lines) =>
-        string.Join("\n  ", [heading, .. lines.Select(UntrustedTextEscaper.OfLine)]);
+        string.Join("\n  ", [heading, .. lines.Select(EscapedText.OfLine)]);
 }

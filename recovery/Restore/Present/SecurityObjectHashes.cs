@@ -104,7 +104,7 @@ internal sealed class SecurityObjectHashes
     {
         try
         {
-            return StoredObjectReader.Text(job, StoredObjectFieldPaths.JobCompletionTime) is not null;
+            return StoredObjectReader.Text(job, ObjectFields.JobCompletionTime) is not null;
         }
         catch (InvalidDataException)
         {

@@ -10,5 +10,5 @@ internal static class AdmissionConfiguration
     public const string FileName = "admission.yaml";
 
     public static string Render(JsonObject configuration, ReleaseVersion version) =>
-        YamlJsonConverter.Write(JsonNodeBuilder.Canonical(ComponentConfigVersionFilter.ForRelease(configuration, version)));
+        Yaml.Write(JsonTree.Canonical(ComponentConfigVersionFilter.ForRelease(configuration, version)));
 }

@@ -21,7 +21,7 @@ internal static class AgentManifest
                 Namespace = StaticPod.Agent.Namespace,
                 Component = ComponentNames.Agent,
                 Revision = NodePlaceholders.ComponentRevision,
-                Image = ComponentImages.Cpctl(spec, facts),
+                Image = Images.Cpctl(spec, facts),
                 Command = [ComponentNames.CpctlPath, "agent"],
                 Environment =
                 [
@@ -63,11 +63,11 @@ internal static class AgentManifest
 
     private static IEnumerable<HostMount> Mounts(ControlPlaneSpec spec, ClusterRenderInputs facts, NodeRole role)
     {
-        yield return HostMount.Writable("kubernetes", NodeFilePaths.Paths.KubernetesDirectory, "Directory");
-        yield return HostMount.Writable("state", NodeFilePaths.Paths.StateDirectory, "Directory");
+        yield return HostMount.Writable("kubernetes", NodeFiles.Paths.KubernetesDirectory, "Directory");
+        yield return HostMount.Writable("state", NodeFiles.Paths.StateDirectory, "Directory");
         if (role == NodeRole.ControlPlane)
         {
-            yield return HostMount.Writable("etcd", NodeFilePaths.Paths.EtcdDataDirectory);
+            yield return HostMount.Writable("etcd", NodeFiles.Paths.EtcdDataDirectory);
 
             // Mount each backup destination's parent directory: a network share that is mounted later becomes visible, and a hung share
             // can't keep the agent from starting.
@@ -90,24 +90,24 @@ internal static class AgentManifest
 
         // Pod volumes and containers are mounted below these two directories. FollowsHost propagates the host's unmounts into the agent's
         // container, which would otherwise keep those mounts busy.
-        yield return HostMount.Writable("kubelet", NodeFilePaths.Paths.KubeletDirectory, "Directory") with
+        yield return HostMount.Writable("kubelet", NodeFiles.Paths.KubeletDirectory, "Directory") with
         {
             FollowsHost = true,
         };
-        yield return HostMount.Writable("containerd", Path.GetDirectoryName(ContainerRuntimeSocketPaths.Containerd)!, "Directory") with
+        yield return HostMount.Writable("containerd", Path.GetDirectoryName(RuntimeSockets.Containerd)!, "Directory") with
         {
             FollowsHost = true,
         };
-        yield return HostMount.Writable("registries", NodeFilePaths.Paths.RegistryHostsDirectory);
+        yield return HostMount.Writable("registries", NodeFiles.Paths.RegistryHostsDirectory);
 
         // Mount these even if spec.podNetwork is unset, because the agent must clean the pod network up after the field is removed.
-        yield return HostMount.Writable("cni", NodeFilePaths.Paths.CniConfigDirectory);
-        yield return HostMount.Writable("cni-data", NodeFilePaths.Paths.CniDataDirectory);
+        yield return HostMount.Writable("cni", NodeFiles.Paths.CniConfigDirectory);
+        yield return HostMount.Writable("cni-data", NodeFiles.Paths.CniDataDirectory);
 
         // Mount the kubelet's systemd drop-ins, so that the agent can add the pre-start hook that cpctl's first release did not write.
-        yield return HostMount.Writable("kubelet-unit", Path.GetDirectoryName(NodeFilePaths.Paths.KubeletDropInFile)!);
-        yield return HostMount.Writable("run", NodeFilePaths.Paths.RunDirectory);
-        yield return new HostMount("pod-logs", NodeFilePaths.Paths.PodLogsDirectory, "DirectoryOrCreate");
+        yield return HostMount.Writable("kubelet-unit", Path.GetDirectoryName(NodeFiles.Paths.KubeletDropInFile)!);
+        yield return HostMount.Writable("run", NodeFiles.Paths.RunDirectory);
+        yield return new HostMount("pod-logs", NodeFiles.Paths.PodLogsDirectory, "DirectoryOrCreate");
     }
 
     /// <summary>

@@ -18,12 +18,7 @@ internal static class ApiServerConfigFiles
             yield return (AdmissionConfiguration.FileName, AdmissionConfiguration.Render(admission, ReleaseVersion.Parse(spec.Version)));
 
         if (spec.ApiServer.AuthorizationConfiguration is { } authorization)
-        {
-            yield return (
-                AuthorizationConfigRenderer.FileName,
-                AuthorizationConfigRenderer.Render(authorization, ReleaseVersion.Parse(spec.Version))
-            );
-        }
+            yield return (AuthorizationFile.FileName, AuthorizationFile.Render(authorization, ReleaseVersion.Parse(spec.Version)));
 
         if (spec.ApiServer is { ServiceAccountSigningEndpoint: null, ServiceAccountPublicKeys: { } keys })
             yield return (ServiceAccountKeys, keys);

@@ -15,7 +15,7 @@ internal static class ApiServerManifest
     /// <summary>The admission plugin that keeps a kubelet from modifying other nodes.</summary>
     private const string NodeRestriction = "NodeRestriction";
 
-    private static string ConfigDirectory => NodeFilePaths.ConfigDirectory(ComponentNames.ApiServer);
+    private static string ConfigDirectory => NodeFiles.ConfigDirectory(ComponentNames.ApiServer);
 
     /// <param name="trust">A hash of the keys and CAs that the server reads only at startup.</param>
     /// <param name="hasCredentials">Whether to mount this component's separate credentials directory instead of kubeadm's paths.</param>
@@ -38,17 +38,17 @@ internal static class ApiServerManifest
                 Namespace = StaticPod.ApiServer.Namespace,
                 Component = ComponentNames.ApiServer,
                 Revision = NodePlaceholders.ComponentRevision,
-                Image = ComponentImages.ApiServer(spec),
+                Image = Images.ApiServer(spec),
                 Command = [ComponentNames.ApiServer, .. Flags(spec).ToArguments()],
                 Mounts =
                 [
-                    HostMount.Writable("audit", NodeFilePaths.AuditLogDirectory),
+                    HostMount.Writable("audit", NodeFiles.AuditLogDirectory),
                     new("config", ConfigDirectory),
-                    new("encryption", NodeFilePaths.Paths.EncryptionConfigs(kmsEndpoints))
+                    new("encryption", NodeFiles.Paths.EncryptionConfigs(kmsEndpoints))
                     {
-                        SeenAs = NodeFilePaths.Paths.EncryptionConfigDirectory,
+                        SeenAs = NodeFiles.Paths.EncryptionConfigDirectory,
                     },
-                    hasCredentials ? HostMount.Credentials(ComponentNames.ApiServer) : new("pki", NodeFilePaths.Paths.PkiDirectory),
+                    hasCredentials ? HostMount.Credentials(ComponentNames.ApiServer) : new("pki", NodeFiles.Paths.PkiDirectory),
                     .. HostMount.KmsPlugins(kmsEndpoints),
                     .. HostMount.TokenSigner(spec.ApiServer.ServiceAccountSigningEndpoint, kmsEndpoints),
                 ],
@@ -93,8 +93,8 @@ internal static class ApiServerManifest
     {
         flags["advertise-address"] = NodePlaceholders.NodeIp;
         flags["secure-port"] = NodePlaceholders.SlotPort;
-        flags["tls-cert-file"] = NodeFilePaths.Pki("apiserver.crt");
-        flags["tls-private-key-file"] = NodeFilePaths.Pki("apiserver.key");
+        flags["tls-cert-file"] = NodeFiles.Pki("apiserver.crt");
+        flags["tls-private-key-file"] = NodeFiles.Pki("apiserver.key");
         flags["tls-min-version"] = "VersionTLS12";
         flags["tls-cipher-suites"] = string.Join(',', CipherSuites.Names);
         flags["service-cluster-ip-range"] = spec.Networking.ServiceSubnet;
@@ -117,17 +117,17 @@ internal static class ApiServerManifest
 
     private static void AddIdentity(FlagSet flags, ControlPlaneSpec spec)
     {
-        flags["client-ca-file"] = NodeFilePaths.ClusterAuthority;
+        flags["client-ca-file"] = NodeFiles.ClusterAuthority;
         flags["enable-bootstrap-token-auth"] = "true";
         if (spec.ApiServer.VerifyKubelets != false)
-            flags["kubelet-certificate-authority"] = NodeFilePaths.ClusterAuthority;
-        flags["kubelet-client-certificate"] = NodeFilePaths.Pki("apiserver-kubelet-client.crt");
-        flags["kubelet-client-key"] = NodeFilePaths.Pki("apiserver-kubelet-client.key");
+            flags["kubelet-certificate-authority"] = NodeFiles.ClusterAuthority;
+        flags["kubelet-client-certificate"] = NodeFiles.Pki("apiserver-kubelet-client.crt");
+        flags["kubelet-client-key"] = NodeFiles.Pki("apiserver-kubelet-client.key");
         flags["kubelet-preferred-address-types"] = "InternalIP,Hostname,ExternalIP";
-        flags["proxy-client-cert-file"] = NodeFilePaths.Pki("front-proxy-client.crt");
-        flags["proxy-client-key-file"] = NodeFilePaths.Pki("front-proxy-client.key");
+        flags["proxy-client-cert-file"] = NodeFiles.Pki("front-proxy-client.crt");
+        flags["proxy-client-key-file"] = NodeFiles.Pki("front-proxy-client.key");
         flags["requestheader-allowed-names"] = "front-proxy-client";
-        flags["requestheader-client-ca-file"] = NodeFilePaths.Pki("front-proxy-ca.crt");
+        flags["requestheader-client-ca-file"] = NodeFiles.Pki("front-proxy-ca.crt");
         flags["requestheader-extra-headers-prefix"] = "X-Remote-Extra-";
         flags["requestheader-group-headers"] = "X-Remote-Group";
         flags["requestheader-username-headers"] = "X-Remote-User";
@@ -136,10 +136,10 @@ internal static class ApiServerManifest
     private static void AddEtcd(FlagSet flags)
     {
         flags["etcd-servers"] = EtcdUrls.Local;
-        flags["etcd-cafile"] = NodeFilePaths.EtcdPki("ca.crt");
-        flags["etcd-certfile"] = NodeFilePaths.Pki("apiserver-etcd-client.crt");
-        flags["etcd-keyfile"] = NodeFilePaths.Pki("apiserver-etcd-client.key");
-        flags["encryption-provider-config"] = NodeFilePaths.Paths.EncryptionConfigFile;
+        flags["etcd-cafile"] = NodeFiles.EtcdPki("ca.crt");
+        flags["etcd-certfile"] = NodeFiles.Pki("apiserver-etcd-client.crt");
+        flags["etcd-keyfile"] = NodeFiles.Pki("apiserver-etcd-client.key");
+        flags["encryption-provider-config"] = NodeFiles.Paths.EncryptionConfigFile;
     }
 
     private static void AddPolicy(FlagSet flags, ControlPlaneSpec spec)
@@ -147,7 +147,7 @@ internal static class ApiServerManifest
         if (spec.ApiServer.AuthorizationConfiguration is null)
             flags["authorization-mode"] = "Node,RBAC";
         else
-            flags["authorization-config"] = Path.Combine(ConfigDirectory, AuthorizationConfigRenderer.FileName);
+            flags["authorization-config"] = Path.Combine(ConfigDirectory, AuthorizationFile.FileName);
 
         flags["enable-admission-plugins"] = string.Join(
             ',',
@@ -163,7 +163,7 @@ internal static class ApiServerManifest
         flags["audit-policy-file"] = Path.Combine(ConfigDirectory, AuditPolicy.FileName);
 
         // Name the audit log after the server's port, so that two overlapping API servers never rotate the same file.
-        flags["audit-log-path"] = Path.Combine(NodeFilePaths.AuditLogDirectory, $"audit-{NodePlaceholders.SlotPort}.log");
+        flags["audit-log-path"] = Path.Combine(NodeFiles.AuditLogDirectory, $"audit-{NodePlaceholders.SlotPort}.log");
         flags["audit-log-maxage"] = "30";
         flags["audit-log-maxbackup"] = "10";
         flags["audit-log-maxsize"] = "100";
@@ -182,8 +182,8 @@ internal static class ApiServerManifest
         IEnumerable<string> others = spec.ApiServer.ServiceAccountPublicKeys is null
             ? []
             : [Path.Combine(ConfigDirectory, ApiServerConfigFiles.ServiceAccountKeys)];
-        flags.Repeat("service-account-key-file", [NodeFilePaths.Pki("sa.pub"), .. others]);
-        flags["service-account-signing-key-file"] = NodeFilePaths.Pki("sa.key");
+        flags.Repeat("service-account-key-file", [NodeFiles.Pki("sa.pub"), .. others]);
+        flags["service-account-signing-key-file"] = NodeFiles.Pki("sa.key");
     }
 
     private static string Text(decimal number) => number.ToString(CultureInfo.InvariantCulture);

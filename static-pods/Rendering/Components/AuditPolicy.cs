@@ -38,11 +38,11 @@ internal static class AuditPolicy
         """;
 
     public static string Render(ControlPlaneSpec spec) =>
-        YamlJsonConverter.Write(
-            JsonNodeBuilder.Canonical(
+        Yaml.Write(
+            JsonTree.Canonical(
                 ComponentConfigVersionFilter.ForRelease(spec.ApiServer.AuditPolicy ?? Default(), ReleaseVersion.Parse(spec.Version))
             )
         );
 
-    private static JsonObject Default() => YamlJsonConverter.Read(DefaultText)!.AsObject();
+    private static JsonObject Default() => Yaml.Read(DefaultText)!.AsObject();
 }

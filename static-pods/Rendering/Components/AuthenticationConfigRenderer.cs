@@ -47,14 +47,14 @@ internal static class AuthenticationConfigRenderer
         if (spec.ApiServer.Oidc is { } oidc)
             configuration["jwt"] = new JsonArray(Jwt(oidc));
         else if (spec.ApiServer.AuthenticationConfiguration is { } given)
-            configuration["jwt"] = JsonNodeBuilder.Canonical(given)["jwt"]?.DeepClone();
+            configuration["jwt"] = JsonTree.Canonical(given)["jwt"]?.DeepClone();
 
-        return YamlJsonConverter.Write(ComponentConfigVersionFilter.ForRelease(configuration, version));
+        return Yaml.Write(ComponentConfigVersionFilter.ForRelease(configuration, version));
     }
 
     private static JsonObject Jwt(OidcSpec oidc)
     {
-        var issuer = new JsonObject { ["url"] = oidc.IssuerURL, ["audiences"] = JsonNodeBuilder.Strings([oidc.ClientID]) };
+        var issuer = new JsonObject { ["url"] = oidc.IssuerURL, ["audiences"] = JsonTree.Strings([oidc.ClientID]) };
         if (oidc.CertificateAuthority is { } authority)
             issuer["certificateAuthority"] = authority;
 

@@ -21,17 +21,17 @@ internal static class ControllerManagerManifest
                 Component = ComponentNames.ControllerManager,
                 Revision = NodePlaceholders.ComponentRevision,
                 Trust = trust,
-                Image = ComponentImages.ControllerManager(spec),
+                Image = Images.ControllerManager(spec),
                 Command = [ComponentNames.ControllerManager, .. Flags(spec, hasCredentials).ToArguments()],
                 Mounts = hasCredentials
                     ? [HostMount.Credentials(ComponentNames.ControllerManager)]
                     :
                     [
-                        HostMount.File("kubeconfig", NodeFilePaths.Paths.ControllerManagerKubeconfig),
-                        new("pki", NodeFilePaths.Paths.PkiDirectory),
+                        HostMount.File("kubeconfig", NodeFiles.Paths.ControllerManagerKubeconfig),
+                        new("pki", NodeFiles.Paths.PkiDirectory),
                         // Mount the signing certificate and key as single files, because their directory also holds the other CAs' keys.
-                        HostMount.File("signing-certificate", NodeFilePaths.Paths.ClusterSigningCertificate),
-                        HostMount.File("signing-key", NodeFilePaths.Paths.ClusterSigningKey),
+                        HostMount.File("signing-certificate", NodeFiles.Paths.ClusterSigningCertificate),
+                        HostMount.File("signing-key", NodeFiles.Paths.ClusterSigningKey),
                     ],
                 User = hasCredentials ? ComponentUserIds.ControllerManager : ComponentUserIds.Root,
                 Startup = new("/healthz", Port, Https: true, FailureThreshold: 120, PeriodSeconds: 1),
@@ -47,26 +47,24 @@ internal static class ControllerManagerManifest
         var flags = new FlagSet(KubernetesVersionTable.FixedFlags(ComponentNames.ControllerManager, ReleaseVersion.Parse(spec.Version)))
         {
             ["allocate-node-cidrs"] = "true",
-            ["authentication-kubeconfig"] = NodeFilePaths.Paths.ControllerManagerKubeconfig,
-            ["authorization-kubeconfig"] = NodeFilePaths.Paths.ControllerManagerKubeconfig,
+            ["authentication-kubeconfig"] = NodeFiles.Paths.ControllerManagerKubeconfig,
+            ["authorization-kubeconfig"] = NodeFiles.Paths.ControllerManagerKubeconfig,
             ["bind-address"] = "127.0.0.1",
-            ["client-ca-file"] = NodeFilePaths.ClusterAuthority,
+            ["client-ca-file"] = NodeFiles.ClusterAuthority,
             ["cluster-cidr"] = spec.Networking.PodSubnet,
             ["cluster-name"] = spec.ClusterName,
-            ["cluster-signing-cert-file"] = hasCredentials
-                ? NodeFilePaths.Pki("cluster-ca.crt")
-                : NodeFilePaths.Paths.ClusterSigningCertificate,
+            ["cluster-signing-cert-file"] = hasCredentials ? NodeFiles.Pki("cluster-ca.crt") : NodeFiles.Paths.ClusterSigningCertificate,
             ["cluster-signing-duration"] = spec.Certificates.LeafValidity,
-            ["cluster-signing-key-file"] = hasCredentials ? NodeFilePaths.Pki("cluster-ca.key") : NodeFilePaths.Paths.ClusterSigningKey,
+            ["cluster-signing-key-file"] = hasCredentials ? NodeFiles.Pki("cluster-ca.key") : NodeFiles.Paths.ClusterSigningKey,
 
             // tokencleaner removes expired join tokens. bootstrapsigner stays off, because joining nodes verify the CA's hash instead.
             ["controllers"] = "*,tokencleaner",
-            ["kubeconfig"] = NodeFilePaths.Paths.ControllerManagerKubeconfig,
+            ["kubeconfig"] = NodeFiles.Paths.ControllerManagerKubeconfig,
             ["leader-elect"] = "true",
             ["profiling"] = "false",
-            ["requestheader-client-ca-file"] = NodeFilePaths.Pki("front-proxy-ca.crt"),
-            ["root-ca-file"] = NodeFilePaths.ClusterAuthority,
-            ["service-account-private-key-file"] = NodeFilePaths.Pki("sa.key"),
+            ["requestheader-client-ca-file"] = NodeFiles.Pki("front-proxy-ca.crt"),
+            ["root-ca-file"] = NodeFiles.ClusterAuthority,
+            ["service-account-private-key-file"] = NodeFiles.Pki("sa.key"),
             ["service-cluster-ip-range"] = spec.Networking.ServiceSubnet,
             ["use-service-account-credentials"] = "true",
         };

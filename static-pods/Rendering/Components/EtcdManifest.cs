@@ -33,7 +33,7 @@ public static class EtcdManifest
                 Component = ComponentNames.Etcd,
                 Revision = NodePlaceholders.ComponentRevision,
                 Trust = trust,
-                Image = ComponentImages.Etcd(spec),
+                Image = Images.Etcd(spec),
                 Command =
                 [
                     .. Launcher(facts.EtcdLoaderName),
@@ -44,12 +44,12 @@ public static class EtcdManifest
                 ],
                 Mounts =
                 [
-                    new("bin", NodeFilePaths.Paths.BinDirectory),
-                    HostMount.Writable("data", NodeFilePaths.Paths.EtcdDataDirectory),
-                    new("identity", Path.GetDirectoryName(NodeFilePaths.Paths.MembershipFile)!),
+                    new("bin", NodeFiles.Paths.BinDirectory),
+                    HostMount.Writable("data", NodeFiles.Paths.EtcdDataDirectory),
+                    new("identity", Path.GetDirectoryName(NodeFiles.Paths.MembershipFile)!),
                     facts.HasComponentCredentials
                         ? HostMount.Credentials(ComponentNames.Etcd)
-                        : new("pki", NodeFilePaths.Paths.EtcdPkiDirectory),
+                        : new("pki", NodeFiles.Paths.EtcdPkiDirectory),
                 ],
 
                 // A large WAL takes minutes to replay. While a new pod waits to start its etcd, the old pod's etcd answers these probes.
@@ -75,31 +75,31 @@ public static class EtcdManifest
 
     private static IReadOnlyList<string> Launcher(string loader) =>
         [
-            Path.Combine(NodeFilePaths.Paths.BinDirectory, loader),
+            Path.Combine(NodeFiles.Paths.BinDirectory, loader),
             "--library-path",
-            Path.Combine(NodeFilePaths.Paths.BinDirectory, "lib"),
-            Path.Combine(NodeFilePaths.Paths.BinDirectory, "cpctl"),
+            Path.Combine(NodeFiles.Paths.BinDirectory, "lib"),
+            Path.Combine(NodeFiles.Paths.BinDirectory, "cpctl"),
             "etcd-launch",
-            $"--data-dir={NodeFilePaths.Paths.EtcdDataDirectory}",
-            $"--identity={NodeFilePaths.Paths.MembershipFile}",
+            $"--data-dir={NodeFiles.Paths.EtcdDataDirectory}",
+            $"--identity={NodeFiles.Paths.MembershipFile}",
             $"--wait-ports={ComponentPorts.EtcdClients},{ComponentPorts.EtcdPeers},{MetricsPort}",
         ];
 
     private static IEnumerable<string> Flags(ControlPlaneSpec spec, ReleaseVersion version) =>
         [
             $"--advertise-client-urls=https://{NodePlaceholders.NodeUrlHost}:{ComponentPorts.EtcdClients}",
-            $"--cert-file={NodeFilePaths.EtcdPki("server.crt")}",
+            $"--cert-file={NodeFiles.EtcdPki("server.crt")}",
             "--client-cert-auth=true",
-            $"--key-file={NodeFilePaths.EtcdPki("server.key")}",
+            $"--key-file={NodeFiles.EtcdPki("server.key")}",
             $"--listen-client-urls=https://127.0.0.1:{ComponentPorts.EtcdClients},"
                 + $"https://{NodePlaceholders.NodeUrlHost}:{ComponentPorts.EtcdClients}",
             $"--listen-metrics-urls=http://127.0.0.1:{MetricsPort}",
             $"--listen-peer-urls=https://{NodePlaceholders.NodeUrlHost}:{ComponentPorts.EtcdPeers}",
-            $"--peer-cert-file={NodeFilePaths.EtcdPki("peer.crt")}",
+            $"--peer-cert-file={NodeFiles.EtcdPki("peer.crt")}",
             "--peer-client-cert-auth=true",
-            $"--peer-key-file={NodeFilePaths.EtcdPki("peer.key")}",
-            $"--peer-trusted-ca-file={NodeFilePaths.EtcdPki("ca.crt")}",
-            $"--trusted-ca-file={NodeFilePaths.EtcdPki("ca.crt")}",
+            $"--peer-key-file={NodeFiles.EtcdPki("peer.key")}",
+            $"--peer-trusted-ca-file={NodeFiles.EtcdPki("ca.crt")}",
+            $"--trusted-ca-file={NodeFiles.EtcdPki("ca.crt")}",
             .. EtcdFlags.For(version, spec.Etcd),
         ];
 }

@@ -16,25 +16,25 @@ internal static class OperatorManifest
                 Namespace = StaticPod.Operator.Namespace,
                 Component = ComponentNames.Operator,
                 Revision = NodePlaceholders.ComponentRevision,
-                Image = ComponentImages.Cpctl(spec, facts),
+                Image = Images.Cpctl(spec, facts),
                 Command = [ComponentNames.CpctlPath, "operator"],
                 Environment = [new("CPCTL_NODE_NAME", NodePlaceholders.NodeName), .. MemoryTuningEnv.Environment],
                 Mounts =
                 [
                     .. facts.HasComponentCredentials
-                        ? [HostMount.Credentials(ComponentNames.Operator), HostMount.File("node", NodeFilePaths.Paths.NodeIdentityFile)]
+                        ? [HostMount.Credentials(ComponentNames.Operator), HostMount.File("node", NodeFiles.Paths.NodeIdentityFile)]
                         : new[]
                         {
-                            HostMount.File("kubeconfig", NodeFilePaths.Paths.OperatorKubeconfig),
-                            HostMount.File("node", NodeFilePaths.Paths.NodeIdentityFile),
-                            new("pki", NodeFilePaths.Paths.PkiDirectory),
+                            HostMount.File("kubeconfig", NodeFiles.Paths.OperatorKubeconfig),
+                            HostMount.File("node", NodeFiles.Paths.NodeIdentityFile),
+                            new("pki", NodeFiles.Paths.PkiDirectory),
                         },
                     // Mount the CA and signing keys: the operator signs joining nodes' certificates, and encrypts these keys for them.
-                    new("signers", NodeFilePaths.Paths.SignersDirectory),
+                    new("signers", NodeFiles.Paths.SignersDirectory),
                     // Mount the node's revisions, from which the operator recreates a deleted revision Secret.
-                    new("revisions", NodeFilePaths.Paths.RevisionsDirectory, "DirectoryOrCreate"),
+                    new("revisions", NodeFiles.Paths.RevisionsDirectory, "DirectoryOrCreate"),
                     // This directory holds the file with the temporary etcd's address during bootstrap.
-                    new("etcd", Path.GetDirectoryName(NodeFilePaths.Paths.BootstrapEtcdEndpointFile)!, "DirectoryOrCreate"),
+                    new("etcd", Path.GetDirectoryName(NodeFiles.Paths.BootstrapEtcdEndpointFile)!, "DirectoryOrCreate"),
                 ],
                 Liveness = new("/healthz", HealthPort, Https: false, FailureThreshold: 6, PeriodSeconds: 10),
                 GracePeriodSeconds = 10,

@@ -15,16 +15,16 @@ internal static class SchedulerConfiguration
         {
             ["apiVersion"] = KubernetesVersionTable.ApiVersionOf(ComponentNames.Scheduler, "KubeSchedulerConfiguration", version),
             ["kind"] = "KubeSchedulerConfiguration",
-            ["clientConnection"] = new JsonObject { ["kubeconfig"] = NodeFilePaths.Paths.SchedulerKubeconfig },
+            ["clientConnection"] = new JsonObject { ["kubeconfig"] = NodeFiles.Paths.SchedulerKubeconfig },
             ["enableProfiling"] = false,
             ["leaderElection"] = new JsonObject { ["leaderElect"] = true },
         };
         foreach (var (field, value) in KubernetesVersionTable.FixedFields(ComponentNames.Scheduler, version))
             configuration[field] = value;
 
-        return YamlJsonConverter.Write(
-            JsonNodeBuilder.Canonical(
-                ComponentConfigVersionFilter.ForRelease(JsonNodeBuilder.Merge(configuration, spec.Scheduler.Configuration), version)
+        return Yaml.Write(
+            JsonTree.Canonical(
+                ComponentConfigVersionFilter.ForRelease(JsonTree.Merge(configuration, spec.Scheduler.Configuration), version)
             )
         );
     }

@@ -10,7 +10,7 @@ internal static class SchedulerManifest
 {
     private static string Port => $"{ComponentPorts.Scheduler}";
 
-    private static string ConfigDirectory => NodeFilePaths.ConfigDirectory(ComponentNames.Scheduler);
+    private static string ConfigDirectory => NodeFiles.ConfigDirectory(ComponentNames.Scheduler);
 
     public static string ConfigPath => Path.Combine(ConfigDirectory, "config.yaml");
 
@@ -25,7 +25,7 @@ internal static class SchedulerManifest
                 Namespace = StaticPod.Scheduler.Namespace,
                 Component = ComponentNames.Scheduler,
                 Revision = NodePlaceholders.ComponentRevision,
-                Image = ComponentImages.Scheduler(spec),
+                Image = Images.Scheduler(spec),
                 Command = [ComponentNames.Scheduler, .. Flags(spec).ToArguments()],
                 Mounts =
                 [
@@ -34,8 +34,8 @@ internal static class SchedulerManifest
                         ? [HostMount.Credentials(ComponentNames.Scheduler)]
                         : new[]
                         {
-                            HostMount.File("kubeconfig", NodeFilePaths.Paths.SchedulerKubeconfig),
-                            new("pki", NodeFilePaths.Paths.PkiDirectory),
+                            HostMount.File("kubeconfig", NodeFiles.Paths.SchedulerKubeconfig),
+                            new("pki", NodeFiles.Paths.PkiDirectory),
                         },
                 ],
                 User = hasCredentials ? ComponentUserIds.Scheduler : ComponentUserIds.Root,
@@ -51,12 +51,12 @@ internal static class SchedulerManifest
     {
         var flags = new FlagSet(KubernetesVersionTable.FixedFlags(ComponentNames.Scheduler, ReleaseVersion.Parse(spec.Version)))
         {
-            ["authentication-kubeconfig"] = NodeFilePaths.Paths.SchedulerKubeconfig,
-            ["authorization-kubeconfig"] = NodeFilePaths.Paths.SchedulerKubeconfig,
+            ["authentication-kubeconfig"] = NodeFiles.Paths.SchedulerKubeconfig,
+            ["authorization-kubeconfig"] = NodeFiles.Paths.SchedulerKubeconfig,
             ["bind-address"] = "127.0.0.1",
-            ["client-ca-file"] = NodeFilePaths.ClusterAuthority,
+            ["client-ca-file"] = NodeFiles.ClusterAuthority,
             ["config"] = ConfigPath,
-            ["requestheader-client-ca-file"] = NodeFilePaths.Pki("front-proxy-ca.crt"),
+            ["requestheader-client-ca-file"] = NodeFiles.Pki("front-proxy-ca.crt"),
         };
         FeatureGates.AddTo(flags, spec);
         return flags.Override(spec.Scheduler.ExtraArgs);

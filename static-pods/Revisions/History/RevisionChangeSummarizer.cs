@@ -54,7 +54,7 @@ internal static class RevisionChangeSummarizer
     }
 
     private static string Shown(KeyValuePair<string, string> setting) =>
-        SensitiveValueRedactor.Is(setting.Key, setting.Value) ? SensitiveValueRedactor.Hidden : setting.Value;
+        SensitiveValues.Is(setting.Key, setting.Value) ? SensitiveValues.Hidden : setting.Value;
 
     /// <summary>The flags and the image of a manifest. A flag that is given twice counts once, with both values.</summary>
     private static Dictionary<string, string> Settings(string text)

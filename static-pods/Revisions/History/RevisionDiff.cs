@@ -33,10 +33,10 @@ public sealed record RevisionDiff(long From, long To, IReadOnlyList<FileDiff> Fi
     {
         // Hide a file from extraFiles entirely: it may hold secrets in any form, and even a hash would reveal a short secret.
         var (old, present) = ComponentExtrasRenderer.IsFile(path)
-            ? (SensitiveValueRedactor.Hidden, from is null ? SensitiveValueRedactor.Hidden : SensitiveValueRedactor.HiddenAndChanged)
+            ? (SensitiveValues.Hidden, from is null ? SensitiveValues.Hidden : SensitiveValues.HiddenAndChanged)
             : (
-                SensitiveValueRedactor.Hide(from?.Text ?? ""),
-                SensitiveValueRedactor.Hide(to?.Text ?? "", from is null ? null : SensitiveValueRedactor.In(from.Text))
+                SensitiveValues.Hide(from?.Text ?? ""),
+                SensitiveValues.Hide(to?.Text ?? "", from is null ? null : SensitiveValues.In(from.Text))
             );
         return new(
             path,

@@ -15,11 +15,7 @@ internal static class YamlFlattener
         if (file.Path.EndsWith(".yaml", StringComparison.Ordinal) && !ComponentExtrasRenderer.IsFile(file.Path))
         {
             // Replace the braces of {{placeholders}}, which YAML would parse as nested mappings.
-            Add(
-                fields,
-                "",
-                YamlJsonConverter.Read(file.Text.Replace("{{", "<", StringComparison.Ordinal).Replace("}}", ">", StringComparison.Ordinal))
-            );
+            Add(fields, "", Yaml.Read(file.Text.Replace("{{", "<", StringComparison.Ordinal).Replace("}}", ">", StringComparison.Ordinal)));
         }
 
         return fields;

@@ -21,7 +21,7 @@ public sealed class EtcdServiceAdoptionTests : IDisposable
     private string DropIn => Paths.At("etc/systemd/system/etcd.service.d/zz-cpctl-etcd.conf");
 
     /// <summary>The members as Kubespray names them, in another order than their nodes.</summary>
-    private EtcdClusterView View =>
+    private ClusterView View =>
         new()
         {
             IsLinearizable = true,
@@ -33,12 +33,10 @@ public sealed class EtcdServiceAdoptionTests : IDisposable
     [Fact]
     public void ControlPlane_MembersNamedByAnInstaller_AreMatchedByAddress()
     {
-        Assert.Empty(AdoptionEligibilityRules.Refusals(View, _cluster.Nodes, allowsOutage: false));
+        Assert.Empty(AdoptionRules.Refusals(View, _cluster.Nodes, allowsOutage: false));
         Assert.Equal(
             ["cp2 10.0.0.2", "cp1 10.0.0.1", "cp3 10.0.0.3"],
-            AdoptionEligibilityRules
-                .ControlPlane(View, _cluster.Nodes, "cp2", new ControlPlaneSpec())
-                .Select(node => $"{node.Name} {node.Ip}")
+            AdoptionRules.ControlPlane(View, _cluster.Nodes, "cp2", new ControlPlaneSpec()).Select(node => $"{node.Name} {node.Ip}")
         );
     }
 

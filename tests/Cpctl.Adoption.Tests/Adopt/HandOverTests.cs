@@ -19,7 +19,7 @@ public sealed class HandOverTests
     public void Record_OfFormat1_OpensWhole() =>
         ReleaseFixture.AssertWhole(
             JsonNode.Parse(_stored)!,
-            JsonSerializer.SerializeToNode(AdoptionProgress.Parse(_stored), AdoptionProgressJson.Default.AdoptionProgress)
+            JsonSerializer.SerializeToNode(AdoptionRecord.Parse(_stored), AdoptionProgressJson.Default.AdoptionRecord)
         );
 
     [Theory]
@@ -28,7 +28,7 @@ public sealed class HandOverTests
     [InlineData("{}")]
     [InlineData("""{"kind": "Adoption", "spec": {}, "controlPlane": [], "format": 2}""")]
     public void Record_DamagedOrNewer_IsRefused(string text) =>
-        Assert.Equal(ExitCode.Refused, Assert.Throws<CpctlException>(() => AdoptionProgress.Parse(text)).Code);
+        Assert.Equal(ExitCode.Refused, Assert.Throws<CpctlException>(() => AdoptionRecord.Parse(text)).Code);
 
     [Theory]
     [InlineData("", null)]
@@ -39,7 +39,7 @@ public sealed class HandOverTests
     [InlineData("move", "a control-plane node has left or moved")]
     public void Abort_AfterAChange_IsRefusedIfTheOldFilesNoLongerFit(string change, string? obstacle)
     {
-        var record = AdoptionProgress.Parse(_stored);
+        var record = AdoptionRecord.Parse(_stored);
         var live = new ControlPlane { Spec = record.ReadSpec() };
         List<ControlPlaneNode> nodes = [.. record.Changed.Select(node => Managed(node.Name, change == "move" ? "192.0.2.1" : node.Ip))];
         live.Spec.ApiServer.EventTTL = change == "setting" ? "2h" : live.Spec.ApiServer.EventTTL;
@@ -61,7 +61,7 @@ public sealed class HandOverTests
     [Fact]
     public void Task_OfAWorker_HasNoSettingsOfTheControlPlane()
     {
-        var record = AdoptionProgress.Parse(_stored);
+        var record = AdoptionRecord.Parse(_stored);
         record.Spec["apiServer"]!["extraArgs"] = new JsonObject { ["some-password"] = "hunter2" };
 
         Assert.Contains("hunter2", Text(isWorker: false), StringComparison.Ordinal);
@@ -94,7 +94,7 @@ public sealed class HandOverTests
             Losses = [.. Enumerable.Repeat("--flag of kube-apiserver", 500)],
         };
 
-        var bytes = NodeTaskPodEntrypoint.SerializeToFit(result);
+        var bytes = TaskPodProgram.SerializeToFit(result);
 
         Assert.InRange(bytes.Length, 1000, 4096);
         Assert.Matches(

@@ -98,7 +98,7 @@ public sealed class InstallerFilesTests : IDisposable
 
         new NodeFileArchiver(Paths, TimeProvider.System).Move(Paths.EtcdDataDirectory, "etcd", Paths.EtcdArchiveDirectory);
 
-        Assert.True(RealPathResolver.IsLink(Paths.EtcdDataDirectory));
+        Assert.True(FileLocation.IsLink(Paths.EtcdDataDirectory));
         Assert.Equal(Paths.At("data/etcd/archive"), Assert.Single(Directory.GetFileSystemEntries(Paths.At("data/etcd"))));
     }
 

@@ -32,7 +32,7 @@ public sealed class InstallerLayoutTests
     [InlineData("[]", "[]")]
     public void AsKept_TaintOfAnUninitializedNode_IsDropped(string taints, string? expected)
     {
-        var kept = KubeletSettingsTranslator.AsKept(new JsonObject { ["registerWithTaints"] = JsonNode.Parse(taints) });
+        var kept = KubeletSettings.AsKept(new JsonObject { ["registerWithTaints"] = JsonNode.Parse(taints) });
 
         Assert.Equal(expected, kept!["registerWithTaints"]?.ToJsonString());
     }

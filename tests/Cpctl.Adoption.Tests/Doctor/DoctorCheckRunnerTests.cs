@@ -307,10 +307,10 @@ public sealed class DoctorCheckRunnerTests : IDisposable
         var findings = _cluster.Findings();
 
         Assert.Equal(
-            (FindingSeverity.Error, "etcd member cp1 (0000000000000001) is unhealthy: connection refused"),
+            (Severity.Error, "etcd member cp1 (0000000000000001) is unhealthy: connection refused"),
             (findings[0].Severity, findings[0].What)
         );
-        Assert.All(findings.Skip(1), finding => Assert.Equal(FindingSeverity.Unchecked, finding.Severity));
+        Assert.All(findings.Skip(1), finding => Assert.Equal(Severity.Unchecked, finding.Severity));
         Assert.Equal(["etcd-size", "etcd-fragmentation", "etcd-disk", "etcd-release", "backup"], findings.Skip(1).Select(one => one.Check));
     }
 
@@ -378,7 +378,7 @@ public sealed class DoctorCheckRunnerTests : IDisposable
     [Fact]
     public void OtherMachine_ItsFinding_ChoosesNoRemedy()
     {
-        var reported = Assert.Single(MachineRules.OfOthers([("w9", new([CheckFinding.Error("full", "Run `rm`.")]))]));
+        var reported = Assert.Single(MachineRules.OfOthers([("w9", new([Finding.Error("full", "Run `rm`.")]))]));
 
         Assert.Equal(("w9: full", "`cpctl doctor --machine --node NAME` shows the remedy."), (reported.What, reported.Remedy));
     }
@@ -390,12 +390,12 @@ public sealed class DoctorCheckRunnerTests : IDisposable
             .OfOthers([("w7", new([DoctorCheck.Unchecked("slow")])), ("w8", new(null, "w8: no image")), ("w9", new(null, "w9: older"))])
             .ToList();
 
-        Assert.Equal([FindingSeverity.Notice, FindingSeverity.Notice], found.Select(one => one.Severity));
+        Assert.Equal([Severity.Notice, Severity.Notice], found.Select(one => one.Severity));
         Assert.Equal("host", found[1].Check);
         Assert.Matches("w8.*w9 .w8: no image", found[1].What);
     }
 
-    private static MachineFacts Failing(string check) => new(null, [], [CheckFinding.Error("wrong", "mend") with { Check = check }]);
+    private static MachineFacts Failing(string check) => new(null, [], [Finding.Error("wrong", "mend") with { Check = check }]);
 
     private static void Copy(ExaminedCluster cluster, string name) =>
         File.Copy(cluster.Files.Paths.Manifest("etcd"), Path.Combine(cluster.Files.Paths.ManifestsDirectory, name));
@@ -405,12 +405,12 @@ public sealed class DoctorCheckRunnerTests : IDisposable
     {
         var (paths, time) = (_cluster.Files.Paths, new FakeTimeProvider(ReportedCluster.Now));
         var settings = new PkiSettings { Endpoint = "lb.invalid:6443" };
-        var signers = ClusterKeySet.Create(settings, time);
+        var signers = SignerSet.Create(settings, time);
         var identity = new NodeIdentity("cp1", "10.0.0.1", NodeRole.ControlPlane, signers.ClusterId, settings.Endpoint);
         Directory.Delete(paths.PkiDirectory, recursive: true);
         Array.ForEach(Directory.GetFiles(paths.KubernetesDirectory), File.Delete);
         identity.Save(paths);
-        NodeCredentialWriter.EnsureControlPlane(signers, settings, identity, paths, time);
+        NodeCredentials.EnsureControlPlane(signers, settings, identity, paths, time);
         _cluster.Files.WriteEncryption("[{resources: [secrets], providers: [{secretbox: {keys: []}}]}]");
 
         var controlPlane = ReportedCluster.ReportedControlPlane();

@@ -103,12 +103,12 @@ internal sealed class ExaminedCluster : IDisposable
     public void ChangeStatus(int number, Func<MemberStatus, MemberStatus> change) =>
         Members[number - 1] = Members[number - 1] with { Status = change(Members[number - 1].Status!) };
 
-    public IReadOnlyList<CheckFinding> Findings(params string[] ignored) => DoctorCheckRunner.Of(Facts(), ignored).Findings;
+    public IReadOnlyList<Finding> Findings(params string[] ignored) => DoctorCheckRunner.Of(Facts(), ignored).Findings;
 
     public DoctorObservations Facts()
     {
-        var node = DoctorLocalNode.Read(new NodeCommandDependencies(TimeProvider.System, new FakeHost(), Files.Paths));
-        var view = new EtcdClusterView
+        var node = DoctorLocalNode.Read(new NodeServices(TimeProvider.System, new FakeHost(), Files.Paths));
+        var view = new ClusterView
         {
             IsLinearizable = QuorumProblem is null,
             Problem = QuorumProblem,

@@ -15,7 +15,7 @@ public sealed class KubeadmCertificateRenewalTests : IDisposable
 {
     private readonly KubeadmFolder _files = new(ReportedCluster.Now);
 
-    private NodeCommandDependencies Services => new(new FakeTimeProvider(ReportedCluster.Now), new FakeHost(), _files.Paths);
+    private NodeServices Services => new(new FakeTimeProvider(ReportedCluster.Now), new FakeHost(), _files.Paths);
 
     private string Server => _files.Paths.At($"{KubeadmFolder.Pki}/apiserver.crt");
 

@@ -220,7 +220,7 @@ public sealed class ClonedNodeGuardTests : IDisposable
         var node = TestSpecs.Node with { Ip = First, Role = role };
         return new(
             node,
-            new ClonedNodeFence(_machine.Paths, node, _machine.Node.Cri, new AgentStatusCache(_time), _time, NullLogger.Instance),
+            new ClonedNodeFence(_machine.Paths, node, _machine.Node.Cri, new AgentStatusView(_time), _time, NullLogger.Instance),
             () => [IPAddress.Loopback, IPAddress.Parse(own)],
             (address, _) => Task.FromResult(_answering.Contains(address)),
             () => _observed,

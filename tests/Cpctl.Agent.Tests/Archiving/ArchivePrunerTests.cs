@@ -23,7 +23,7 @@ public sealed class ArchivePrunerTests : IDisposable
     private readonly List<EventContent> _progress = [];
     private readonly PhaseJournal _journal;
     private readonly ControlPlane _controlPlane = Calm();
-    private AgentNodeReport? _report = Rest();
+    private NodeReport? _report = Rest();
     private long _capacity = long.MaxValue / 2;
 
     public ArchivePrunerTests()
@@ -193,7 +193,7 @@ public sealed class ArchivePrunerTests : IDisposable
             },
         };
 
-    private static AgentNodeReport Rest() =>
+    private static NodeReport Rest() =>
         new()
         {
             Time = Now.AddSeconds(-2),

@@ -15,10 +15,7 @@ public sealed class SigningKeysFetcherTests : IDisposable
 {
     private readonly NodePaths _paths = new(TemporaryFolder.Create().FullName);
     private readonly FakeKubernetes _kubernetes = new();
-    private readonly ClusterKeySet _own = ClusterKeySet.Create(
-        PkiSettings.From(TestSpecs.Spec(), TestSpecs.Node.Endpoint),
-        TimeProvider.System
-    );
+    private readonly SignerSet _own = SignerSet.Create(PkiSettings.From(TestSpecs.Spec(), TestSpecs.Node.Endpoint), TimeProvider.System);
     private readonly SigningKeysFetcher _sut;
     private long? _published;
 
@@ -56,7 +53,7 @@ public sealed class SigningKeysFetcherTests : IDisposable
         var restored = await _sut.SyncAsync(0, Cancellation);
 
         Assert.Equal(_own.Cluster.Active.Fingerprint, restored!.Cluster.Active.Fingerprint);
-        Assert.Equal(_own.ClusterId, ClusterKeySet.TryLoad(_paths)!.ClusterId);
+        Assert.Equal(_own.ClusterId, SignerSet.TryLoad(_paths)!.ClusterId);
         Assert.Equal(
             content is null ? 0 : 1,
             Directory.Exists(_paths.ArchiveDirectory) ? Directory.GetFileSystemEntries(_paths.ArchiveDirectory).Length : 0
@@ -66,7 +63,7 @@ public sealed class SigningKeysFetcherTests : IDisposable
     [Fact]
     public async Task TakeUp_TheFileIsLostAndTheBoxIsOfAnotherAuthority_HasNone()
     {
-        var other = ClusterKeySet.Create(PkiSettings.From(TestSpecs.Spec(), TestSpecs.Node.Endpoint), TimeProvider.System);
+        var other = SignerSet.Create(PkiSettings.From(TestSpecs.Spec(), TestSpecs.Node.Endpoint), TimeProvider.System);
         File.WriteAllText(Path.Combine(Directory.CreateDirectory(_paths.PkiDirectory).FullName, "ca.crt"), other.Cluster.Bundle);
         await OfferAsync(_own);
 
@@ -92,7 +89,7 @@ public sealed class SigningKeysFetcherTests : IDisposable
     [Fact]
     public async Task TakeUp_TheSpareIsOfAnotherCluster_HasNone()
     {
-        ClusterKeySet.Create(PkiSettings.From(TestSpecs.Spec(), TestSpecs.Node.Endpoint), TimeProvider.System).Save(_paths);
+        SignerSet.Create(PkiSettings.From(TestSpecs.Spec(), TestSpecs.Node.Endpoint), TimeProvider.System).Save(_paths);
         File.Move(_paths.SignersFile, _paths.SpareSignersFile);
 
         Assert.Null(await _sut.SyncAsync(0, Cancellation));
@@ -113,7 +110,7 @@ public sealed class SigningKeysFetcherTests : IDisposable
         _published = 1;
 
         Assert.Equal(1, (await _sut.SyncAsync(0, Cancellation))!.Generation);
-        Assert.Equal(1, ClusterKeySet.TryLoad(_paths)!.Generation);
+        Assert.Equal(1, SignerSet.TryLoad(_paths)!.Generation);
     }
 
     [Fact]
@@ -130,7 +127,7 @@ public sealed class SigningKeysFetcherTests : IDisposable
     public async Task TakeUp_AnotherClustersSignersAreOffered_KeepsItsOwn()
     {
         _own.Save(_paths);
-        var other = ClusterKeySet.Create(PkiSettings.From(TestSpecs.Spec(), TestSpecs.Node.Endpoint), TimeProvider.System);
+        var other = SignerSet.Create(PkiSettings.From(TestSpecs.Spec(), TestSpecs.Node.Endpoint), TimeProvider.System);
         await OfferAsync(other.With(CaKind.Etcd, other.Etcd));
         _published = 1;
 
@@ -150,15 +147,15 @@ public sealed class SigningKeysFetcherTests : IDisposable
     {
         _own.Save(_paths);
         var json = JsonNode
-            .Parse(ClusterKeySet.Create(PkiSettings.From(TestSpecs.Spec(), TestSpecs.Node.Endpoint), TimeProvider.System).ToJson())!
+            .Parse(SignerSet.Create(PkiSettings.From(TestSpecs.Spec(), TestSpecs.Node.Endpoint), TimeProvider.System).ToJson())!
             .AsObject();
         (json["clusterId"], json["generation"]) = (_own.ClusterId.ToString(), 1);
-        await OfferAsync(ClusterKeySet.FromJson(Encoding.UTF8.GetBytes(json.ToJsonString())));
+        await OfferAsync(SignerSet.FromJson(Encoding.UTF8.GetBytes(json.ToJsonString())));
         _published = 1;
 
         Assert.Equal(_own.ToJson(), (await _sut.SyncAsync(0, Cancellation))!.ToJson());
         await Assert.ThrowsAsync<KeysPendingException>(() => _sut.SyncAsync(1, Cancellation));
-        Assert.Equal(0, ClusterKeySet.TryLoad(_paths)!.Generation);
+        Assert.Equal(0, SignerSet.TryLoad(_paths)!.Generation);
     }
 
     /// <summary>From then on this node takes nothing that is not signed.</summary>
@@ -167,16 +164,16 @@ public sealed class SigningKeysFetcherTests : IDisposable
     {
         var json = JsonNode.Parse(_own.ToJson())!.AsObject();
         json.Remove("authenticated");
-        ClusterKeySet.FromJson(Encoding.UTF8.GetBytes(json.ToJsonString())).Save(_paths);
+        SignerSet.FromJson(Encoding.UTF8.GetBytes(json.ToJsonString())).Save(_paths);
         Assert.False((await _sut.SyncAsync(0, Cancellation))!.IsAuthenticated);
 
         await OfferAsync(_own);
 
         Assert.True((await _sut.SyncAsync(0, Cancellation))!.IsAuthenticated);
-        Assert.True(ClusterKeySet.TryLoad(_paths)!.IsAuthenticated);
+        Assert.True(SignerSet.TryLoad(_paths)!.IsAuthenticated);
     }
 
-    private async Task OfferAsync(ClusterKeySet signers)
+    private async Task OfferAsync(SignerSet signers)
     {
         using var key = SealingKey.LoadOrCreate(_paths);
         await new SignersSecretStore(_kubernetes).PutAsync(signers, TestSpecs.Node.Name, key.PublicKey, Cancellation);

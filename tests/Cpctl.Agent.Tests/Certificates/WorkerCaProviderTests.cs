@@ -68,8 +68,6 @@ public sealed class WorkerCaProviderTests : IDisposable
     private void Publish(string authorities) =>
         _kubernetes.Put(
             ResourceTypes.ConfigMaps,
-            ClusterInfoConfigMap
-                .Of("kubernetes", TestSpecs.Node.Endpoint, authorities, Guid.NewGuid())
-                .Deserialize(ResourceTypes.ConfigMaps.Json)!
+            ClusterInfo.Of("kubernetes", TestSpecs.Node.Endpoint, authorities, Guid.NewGuid()).Deserialize(ResourceTypes.ConfigMaps.Json)!
         );
 }

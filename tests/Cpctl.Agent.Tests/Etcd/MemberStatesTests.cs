@@ -15,7 +15,7 @@ public sealed class MemberStatesTests
 
     [Fact]
     public void Of_NoQuorum_IsUnknown() =>
-        Assert.Equal(EtcdMemberListState.Unknown, EtcdMemberListStateRule.Of(EtcdClusterView.Unknown("nobody answers"), Own, PeerUrl, 1));
+        Assert.Equal(EtcdMemberListState.Unknown, EtcdMemberListStateRule.Of(ClusterView.Unknown("nobody answers"), Own, PeerUrl, 1));
 
     [Fact]
     public void Of_ListedWithAVote_IsVoter() =>
@@ -68,17 +68,14 @@ public sealed class MemberStatesTests
     [Fact]
     public void Remembers_NobodyAnswers_WhateverTheDataSays() =>
         Assert.True(
-            EtcdMemberListStateRule.Remembers(
-                EtcdClusterView.Unknown("all down"),
-                new DataDirectoryOwner("cp1", "c", "a", 1, "token", true)
-            )
+            EtcdMemberListStateRule.Remembers(ClusterView.Unknown("all down"), new DataDirectoryOwner("cp1", "c", "a", 1, "token", true))
         );
 
     [Fact]
     public void Remembers_NoStamp_Nothing() =>
-        Assert.False(EtcdMemberListStateRule.Remembers(EtcdClusterView.Unknown("all down"), stamp: null));
+        Assert.False(EtcdMemberListStateRule.Remembers(ClusterView.Unknown("all down"), stamp: null));
 
-    private static EtcdClusterView View(params ObservedMember[] members) =>
+    private static ClusterView View(params ObservedMember[] members) =>
         new()
         {
             ClusterId = 0xc,

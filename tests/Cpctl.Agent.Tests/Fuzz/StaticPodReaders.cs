@@ -49,12 +49,7 @@ internal sealed class StaticPodReaders : IDisposable
                 },
                 typeof(InvalidDataException)
             ),
-            new(
-                "settings of a node",
-                FuzzedReader.Texts(settings),
-                input => AgentAppliedSettings.Read(Text(input)),
-                typeof(InvalidDataException)
-            )
+            new("settings of a node", FuzzedReader.Texts(settings), input => NodeSettings.Read(Text(input)), typeof(InvalidDataException))
             {
                 Kept = ["certSANs: a", "a: b: c"],
             },
@@ -159,9 +154,9 @@ internal sealed class StaticPodReaders : IDisposable
             return;
         _ = NodeProblemRules.Judge(controlPlane, nodes, Now, cause: null);
         ControlPlaneNode[] members = [.. nodes.Where(node => node.Spec.Role == NodeRoles.ControlPlane)];
-        var rollout = RolloutNodeStateBuilder.Read(members, controlPlane, Now);
+        var rollout = RolloutNodeList.Read(members, controlPlane, Now);
         _ = ControlPlaneStatusBuilder.Build(
-            new ControlPlaneStatusInputs
+            new StatusInputs
             {
                 ControlPlane = controlPlane,
                 Nodes = members,

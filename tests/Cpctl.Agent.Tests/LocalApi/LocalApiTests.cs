@@ -17,7 +17,7 @@ public sealed class LocalApiTests : IAsyncDisposable
     private readonly DirectoryInfo _root = TemporaryFolder.Create();
     private readonly CancellationTokenSource _stop = new();
     private readonly NodePaths _paths;
-    private readonly AgentStatusCache _view = new(TimeProvider.System);
+    private readonly AgentStatusView _view = new(TimeProvider.System);
     private readonly Task _serving;
     private int _leaves;
     private string? _refusal;
@@ -183,7 +183,7 @@ public sealed class LocalApiTests : IAsyncDisposable
         _root.Delete(recursive: true);
     }
 
-    private static AgentNodeReport Report() =>
+    private static NodeReport Report() =>
         new()
         {
             Time = DateTimeOffset.UnixEpoch,

@@ -73,7 +73,7 @@ public sealed class EvictedNodesRestorerTests : IDisposable
     }
 
     private Task EvictAsync(string name, params string[] unrotated) =>
-        new EvictedNodeStore(_api).PutAsync(
+        new EvictedNodes(_api).PutAsync(
             new EvictedNode
             {
                 Name = name,
@@ -89,7 +89,7 @@ public sealed class EvictedNodesRestorerTests : IDisposable
         _api.DeleteAsync(ResourceTypes.ConfigMaps, WellKnownNames.SystemNamespace, "evicted-nodes", TestContext.Current.CancellationToken);
 
     private async Task<IEnumerable<string>> ListAsync() =>
-        (await new EvictedNodeStore(_api).ListAsync(TestContext.Current.CancellationToken))
+        (await new EvictedNodes(_api).ListAsync(TestContext.Current.CancellationToken))
             .Select(node => $"{node.Name}: {string.Join(' ', node.Unrotated)}")
             .Order(StringComparer.Ordinal);
 

@@ -20,7 +20,7 @@ public sealed class OwnNodeRestorerTests : IDisposable
 {
     private readonly TemporaryNode _node = new();
     private readonly FakeKubernetes _api = new();
-    private EtcdClusterView _members = EtcdClusterView.Unknown("nobody answered");
+    private ClusterView _members = ClusterView.Unknown("nobody answered");
 
     public OwnNodeRestorerTests() => Directory.CreateDirectory(Path.GetDirectoryName(_node.Paths.AgentStateFile)!);
 
@@ -89,14 +89,14 @@ public sealed class OwnNodeRestorerTests : IDisposable
         {
             "no member" => View(("cp2", false)),
             "a learner" => View(("cp1", true), ("cp2", false)),
-            "nobody answers" => EtcdClusterView.Unknown("nobody answered"),
+            "nobody answers" => ClusterView.Unknown("nobody answered"),
             "not through a quorum" => View(("cp1", false)) with { IsLinearizable = false },
             _ => View(("cp1", false)),
         };
         if (why == "evicted")
         {
             using var key = SealingKey.LoadOrCreate(_node.Paths);
-            await new EvictedNodeStore(_api).PutAsync(
+            await new EvictedNodes(_api).PutAsync(
                 new EvictedNode
                 {
                     Name = "cp1",
@@ -114,7 +114,7 @@ public sealed class OwnNodeRestorerTests : IDisposable
         Assert.Null(await _api.TryGetAsync(ResourceTypes.ControlPlaneNodes, null, "cp1", TestContext.Current.CancellationToken));
     }
 
-    private static EtcdClusterView View(params (string Name, bool IsLearner)[] members) =>
+    private static ClusterView View(params (string Name, bool IsLearner)[] members) =>
         new()
         {
             IsLinearizable = true,

@@ -16,11 +16,11 @@ public sealed class MachineChangeApprovalRuleTests
     [InlineData(MachinePhases.Applying, null, "old", null, "c")]
     [InlineData(MachinePhases.Failed, null, "c", null, null)]
     [InlineData(MachinePhases.Unavailable, null, "c", null, null)]
-    [InlineData(MachinePhases.RebootRequired, NodeDrainProgress.Blocked, "c", null, null)]
-    [InlineData(MachinePhases.RebootRequired, NodeDrainProgress.Done, "c", null, "r")]
-    [InlineData(MachinePhases.Verifying, NodeDrainProgress.Done, "r", null, "r approved")]
-    [InlineData(MachinePhases.Applied, NodeDrainProgress.Evicting, "r", null, "r approved")]
-    [InlineData(MachinePhases.Applied, NodeDrainProgress.Done, "r", "r", null)]
+    [InlineData(MachinePhases.RebootRequired, NodeDrain.Blocked, "c", null, null)]
+    [InlineData(MachinePhases.RebootRequired, NodeDrain.Done, "c", null, "r")]
+    [InlineData(MachinePhases.Verifying, NodeDrain.Done, "r", null, "r approved")]
+    [InlineData(MachinePhases.Applied, NodeDrain.Evicting, "r", null, "r approved")]
+    [InlineData(MachinePhases.Applied, NodeDrain.Done, "r", "r", null)]
     public void Operator_CountsWhatMayTakeTheMachineDown(string phase, string? drain, string allowed, string? rebooted, string? expected)
     {
         var node = new ControlPlaneNode
@@ -38,18 +38,18 @@ public sealed class MachineChangeApprovalRuleTests
             },
         };
 
-        var read = RolloutNodeStateBuilder.Read([node], new ControlPlane(), DateTimeOffset.UnixEpoch)[0];
+        var read = RolloutNodeList.Read([node], new ControlPlane(), DateTimeOffset.UnixEpoch)[0];
 
         Assert.Equal(expected, read.RequestIsAllowed ? $"{read.Request?.Id} approved" : read.Request?.Id);
         Assert.Equal(expected is not null, read.Request is { StopsEtcd: true });
     }
 
     [Theory]
-    [InlineData(NodeRoles.ControlPlane, NodeDrainProgress.Done, "c", 2, true, false)]
-    [InlineData(NodeRoles.ControlPlane, NodeDrainProgress.Done, "r", 2, false, true)]
-    [InlineData(NodeRoles.ControlPlane, NodeDrainProgress.Done, null, 2, false, false)]
-    [InlineData(NodeRoles.Worker, NodeDrainProgress.Done, null, 2, true, true)]
-    [InlineData(NodeRoles.Worker, NodeDrainProgress.Blocked, null, 1, false, false)]
+    [InlineData(NodeRoles.ControlPlane, NodeDrain.Done, "c", 2, true, false)]
+    [InlineData(NodeRoles.ControlPlane, NodeDrain.Done, "r", 2, false, true)]
+    [InlineData(NodeRoles.ControlPlane, NodeDrain.Done, null, 2, false, false)]
+    [InlineData(NodeRoles.Worker, NodeDrain.Done, null, 2, true, true)]
+    [InlineData(NodeRoles.Worker, NodeDrain.Blocked, null, 1, false, false)]
     public void Agent_ActsOnlyWhenDrainedAndApproved(
         string role,
         string drain,

@@ -27,7 +27,7 @@ public sealed class MachineServiceCoordinatorTests : IDisposable
     private readonly SealingKey _key = SealingKey.Create();
     private readonly SimulatedApi _api = new();
     private readonly FakeKubernetes _server = new();
-    private readonly AgentStatusCache _view;
+    private readonly AgentStatusView _view;
     private readonly FakeGateStore _etcd = new() { View = Rollout.Members(true, true, true) };
     private readonly NodeDisruptionGate _gate;
     private MachineServiceCoordinator _keeper;
@@ -40,8 +40,8 @@ public sealed class MachineServiceCoordinatorTests : IDisposable
         Directory.CreateDirectory(_machine.Paths.ManifestsDirectory);
         _api.Target(2);
         Spec.Role = NodeRoles.Worker;
-        _view = new AgentStatusCache(_machine.Time);
-        _gate = new NodeDisruptionGate("cp1", _api, new DisruptionGateClient(_etcd, _machine.Time), () => []);
+        _view = new AgentStatusView(_machine.Time);
+        _gate = new NodeDisruptionGate("cp1", _api, new GateClient(_etcd, _machine.Time), () => []);
         _keeper = StartAgent();
     }
 
@@ -102,7 +102,7 @@ public sealed class MachineServiceCoordinatorTests : IDisposable
         (Spec.Reboot, Spec.Drain) = (new() { Id = "r" }, new());
         Assert.Equal((RebootRequired, 0), (await RunAsync(), _machine.Reboots));
 
-        Spec.Drain.State = NodeDrainProgress.Done;
+        Spec.Drain.State = NodeDrain.Done;
 
         Assert.Equal((Applied, 1, "r"), (await RunAsync(), _machine.Reboots, _keeper.Status!.Rebooted));
     }
@@ -110,7 +110,7 @@ public sealed class MachineServiceCoordinatorTests : IDisposable
     [Fact]
     public async Task Reboot_IsReportedOnlyWhenTheNodeIsHealthyAgain()
     {
-        (Spec.Reboot, Spec.Drain) = (new() { Id = "r" }, new() { State = NodeDrainProgress.Done });
+        (Spec.Reboot, Spec.Drain) = (new() { Id = "r" }, new() { State = NodeDrain.Done });
         _machine.AtBoot = () => _isReady = false;
         await RunAsync(turns: 5);
         Assert.Equal((1, null), (_machine.Reboots, _keeper.Status!.Rebooted));
@@ -190,7 +190,7 @@ public sealed class MachineServiceCoordinatorTests : IDisposable
     {
         _serviceRuns = false;
         (Spec.Role, Spec.AllowedRestart) = (NodeRoles.ControlPlane, "r");
-        (Spec.Reboot, Spec.Drain) = (new() { Id = "r" }, new() { State = NodeDrainProgress.Done });
+        (Spec.Reboot, Spec.Drain) = (new() { Id = "r" }, new() { State = NodeDrain.Done });
         await RunAsync(turns: 5);
         Assert.Equal("Reboot", _etcd.Record.Holder?.Claim.Operation);
     }
@@ -252,7 +252,7 @@ public sealed class MachineServiceCoordinatorTests : IDisposable
         };
         var status = new ControlPlaneNodeStatus { Components = [new() { Name = "kubelet", Ready = _isReady }] };
         _view.Update(
-            new AgentNodeReport
+            new NodeReport
             {
                 Time = _machine.Time.GetUtcNow(),
                 Node = new() { Status = status },

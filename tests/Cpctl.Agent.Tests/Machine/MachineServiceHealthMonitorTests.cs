@@ -89,7 +89,7 @@ public sealed class MachineServiceHealthMonitorTests : IDisposable
     [Fact]
     public async Task Check_ProgramDoesNotEnd_IsANoticeAndThenAFaultThatNamesIt()
     {
-        var (progress, end) = (new MachineServiceActivityTracker(_time), new TaskCompletionSource<ProgramRunResult>());
+        var (progress, end) = (new MachineServiceActivity(_time), new TaskCompletionSource<ProgramRunResult>());
         var running = new HostCommandRunner((_, _, _) => end.Task, progress).TryAsync(
             ["modprobe", "nfs"],
             TestContext.Current.CancellationToken
@@ -113,7 +113,7 @@ public sealed class MachineServiceHealthMonitorTests : IDisposable
     [Fact]
     public void Check_StepHangsOutsideAProgram_IsAFault()
     {
-        Record(new MachineServiceActivityTracker(_time), seconds: 45);
+        Record(new MachineServiceActivity(_time), seconds: 45);
 
         Assert.Equal("it hangs: the access to its files has not finished after 45s", Assert.Single(_failures.Lasting).Error);
     }
@@ -139,7 +139,7 @@ public sealed class MachineServiceHealthMonitorTests : IDisposable
     }
 
     /// <summary>Renews the service's record as the recorder does, while no step finishes.</summary>
-    private void Record(MachineServiceActivityTracker progress, int seconds)
+    private void Record(MachineServiceActivity progress, int seconds)
     {
         for (var passed = 0; passed < seconds; passed += 5)
         {

@@ -23,7 +23,7 @@ public sealed class InconsistentMemberTests
     {
         Assert.Null(EtcdCorruptionMessages.Find([Mismatch, Words]));
         Assert.True(HashMismatchLogParser.AppearIn([Mismatch, Words]));
-        Assert.Equal(new EtcdHashKvResult(2882343476, 12, -1), HashMismatchLogParser.OwnHash([Mismatch, Words]));
+        Assert.Equal(new EtcdHash(2882343476, 12, -1), HashMismatchLogParser.OwnHash([Mismatch, Words]));
     }
 
     [Theory]
@@ -33,7 +33,7 @@ public sealed class InconsistentMemberTests
     public void Next_Verdict_OnlyTheMinorityGoesOnTheWayToTheArchive(MajorityHashMatch side, bool goes) =>
         Assert.Equal(
             goes,
-            IsOnItsWay(Down(EtcdDataDirectoryRejection.InconsistentData) with { Content = new CorruptionDiagnosis(side, "by the hashes") })
+            IsOnItsWay(Down(EtcdStartRefusal.InconsistentData) with { Content = new CorruptionDiagnosis(side, "by the hashes") })
         );
 
     /// <summary>
@@ -43,7 +43,7 @@ public sealed class InconsistentMemberTests
     [Fact]
     public void Next_TheMajorityHoldsTheSame_StartsWithoutTheCheckUntilItServes()
     {
-        var refused = Down(EtcdDataDirectoryRejection.InconsistentData) with
+        var refused = Down(EtcdStartRefusal.InconsistentData) with
         {
             Content = new CorruptionDiagnosis(MajorityHashMatch.Majority, "by the hashes"),
         };
@@ -57,20 +57,20 @@ public sealed class InconsistentMemberTests
     }
 
     [Fact]
-    public void Next_NobodyAskedYet_Waits() => Assert.False(IsOnItsWay(Down(EtcdDataDirectoryRejection.InconsistentData)));
+    public void Next_NobodyAskedYet_Waits() => Assert.False(IsOnItsWay(Down(EtcdStartRefusal.InconsistentData)));
 
     [Theory]
-    [InlineData(nameof(EtcdDataDirectoryRejection.DamagedData))]
-    [InlineData(nameof(EtcdDataDirectoryRejection.LostData))]
-    [InlineData(nameof(EtcdDataDirectoryRejection.ForeignData))]
+    [InlineData(nameof(EtcdStartRefusal.DamagedData))]
+    [InlineData(nameof(EtcdStartRefusal.LostData))]
+    [InlineData(nameof(EtcdStartRefusal.ForeignData))]
     public void Next_TheOthersDifferWithoutAMajority_NothingIsPutAside(string why)
     {
-        var refusal = Enum.Parse<EtcdDataDirectoryRejection>(why);
+        var refusal = Enum.Parse<EtcdStartRefusal>(why);
         Assert.True(IsOnItsWay(Down(refusal)));
         Assert.False(IsOnItsWay(Down(refusal) with { HasNoMajority = true }));
     }
 
-    private static ObservedEtcdMember Down(EtcdDataDirectoryRejection refusal) =>
+    private static ObservedEtcdMember Down(EtcdStartRefusal refusal) =>
         Observations.Settled.Etcd with
         {
             Health = PodHealth.Bad("down"),

@@ -135,7 +135,7 @@ public sealed class KubeletBinarySimulationTests : IDisposable
     private string Offer(Revision previous, string version)
     {
         var image = $"registry.k8s.io/kubelet:{version}";
-        var given = NodePoolKubeletOverrides.Write(
+        var given = PoolKubelet.Write(
             new KubeletSpec
             {
                 Source = new KubeletSourceSpec { Type = KubeletSourceSpec.ImageType, Image = image },
@@ -143,10 +143,7 @@ public sealed class KubeletBinarySimulationTests : IDisposable
         );
         var facts = TestSpecs.Facts with
         {
-            PoolKubelets = new Dictionary<string, NodePoolKubeletOverrides>
-            {
-                [TestSpecs.Node.Name] = NodePoolKubeletOverrides.Read(given)!,
-            },
+            PoolKubelets = new Dictionary<string, PoolKubelet> { [TestSpecs.Node.Name] = PoolKubelet.Read(given)! },
         };
         _node.Offer(Revision.After(previous, RevisionRenderer.Render(TestSpecs.Spec(), facts)));
         return image;

@@ -204,14 +204,7 @@ public sealed class RegistrySettingsUpdaterTests : IDisposable
         cluster.Status!.Conditions = [.. cluster.Status.Conditions, new() { Type = ConditionTypes.RolloutsComplete }];
         cluster.Status.Rollouts =
         [
-            BatchRolloutTracker.Line(
-                BatchRolloutSummary.Registries,
-                cluster,
-                new BatchRolloutStep.AssignSettingsToNodes([turn]),
-                0,
-                2,
-                [turn]
-            ),
+            BatchRolloutTracker.Line(BatchRolloutSummary.Registries, cluster, new BatchRolloutStep.Assign([turn]), 0, 2, [turn]),
         ];
         _node.Api.ControlPlane = cluster;
         await _node.TurnAsync();
@@ -219,5 +212,5 @@ public sealed class RegistrySettingsUpdaterTests : IDisposable
 
     /// <summary>The line that the operator derives from the agent's report.</summary>
     private BatchRolloutSummary Line() =>
-        RegistrySettingsRollout.Line(_node.Api.ControlPlane!, [Waves.Observed(_node.Report!.Node)], Waves.Now, _version)!;
+        RegistryRollout.Line(_node.Api.ControlPlane!, [Waves.Observed(_node.Report!.Node)], Waves.Now, _version)!;
 }

@@ -52,10 +52,7 @@ public sealed class SilentKmsTests
                 Observations.Run("kube-apiserver-r1", 1, 1),
             ],
             Health = new Dictionary<string, PodHealth>(StringComparer.Ordinal),
-            Waited = new Dictionary<string, TimeSpan>(StringComparer.Ordinal)
-            {
-                [ConditionWaitTimerKeys.Others] = TimeSpan.FromSeconds(waited),
-            },
+            Waited = new Dictionary<string, TimeSpan>(StringComparer.Ordinal) { [WaitTimerKeys.Others] = TimeSpan.FromSeconds(waited) },
         };
 
         Assert.Equal(new ApplyStep.Redirect(6444), ApplyStepPlanner.Next(node));
@@ -75,10 +72,7 @@ public sealed class SilentKmsTests
             KmsPlugins = Observations.SilentKms,
             Manifests = [.. settled.Manifests, new ManifestFile("kube-apiserver-r1", "--secure-port=6444")],
             Health = new Dictionary<string, PodHealth>(StringComparer.Ordinal),
-            Waited = new Dictionary<string, TimeSpan>(StringComparer.Ordinal)
-            {
-                [ConditionWaitTimerKeys.Others] = TimeSpan.FromSeconds(waited),
-            },
+            Waited = new Dictionary<string, TimeSpan>(StringComparer.Ordinal) { [WaitTimerKeys.Others] = TimeSpan.FromSeconds(waited) },
         };
 
         Assert.Equal(expected, ApplyStepPlanner.Next(node).Text);
@@ -93,13 +87,13 @@ public sealed class SilentKmsTests
             Health = new Dictionary<string, PodHealth>(StringComparer.Ordinal),
             Waited = new Dictionary<string, TimeSpan>(StringComparer.Ordinal)
             {
-                [ConditionWaitTimerKeys.Component(ComponentNames.ApiServer)] = TimeSpan.FromDays(1),
+                [WaitTimerKeys.Component(ComponentNames.ApiServer)] = TimeSpan.FromDays(1),
             },
         };
 
         Assert.IsType<ApplyStep.FallBack>(ApplyStepPlanner.Next(node));
         Assert.Equal(
-            ConditionWaitTimerKeys.Others,
+            WaitTimerKeys.Others,
             Assert.IsType<ApplyStep.Wait>(ApplyStepPlanner.Next(node with { KmsPlugins = Observations.SilentKms })).Key
         );
 

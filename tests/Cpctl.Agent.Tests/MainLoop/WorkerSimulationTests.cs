@@ -87,7 +87,7 @@ public sealed class WorkerSimulationTests : IDisposable
 
         _api.Follow(replaced);
 
-        Assert.Equal(expected, ComponentImages.OfAgent(await _api.GetRevisionAsync(2, TestContext.Current.CancellationToken)));
+        Assert.Equal(expected, Images.OfAgent(await _api.GetRevisionAsync(2, TestContext.Current.CancellationToken)));
     }
 
     [Fact]
@@ -97,10 +97,7 @@ public sealed class WorkerSimulationTests : IDisposable
         Assert.Null(_api.Node);
 
         _api.Follow(WithoutImage("registry.example/cpctl:2"));
-        Assert.Equal(
-            "registry.example/cpctl:2",
-            ComponentImages.OfAgent(await _api.GetRevisionAsync(1, TestContext.Current.CancellationToken))
-        );
+        Assert.Equal("registry.example/cpctl:2", Images.OfAgent(await _api.GetRevisionAsync(1, TestContext.Current.CancellationToken)));
     }
 
     [Theory]
@@ -143,7 +140,7 @@ public sealed class WorkerSimulationTests : IDisposable
             revision.Content.Files.Single(file => file.Path.EndsWith("/config.yaml", StringComparison.Ordinal)).Text,
             StringComparison.Ordinal
         );
-        Assert.Equal(NodePoolKubeletOverrides.IdOf("""{"maxPods":50}"""), _staged.TryLoad(2)!.PoolKubeletId);
+        Assert.Equal(PoolKubelet.IdOf("""{"maxPods":50}"""), _staged.TryLoad(2)!.PoolKubeletId);
     }
 
     [Fact]
@@ -173,7 +170,7 @@ public sealed class WorkerSimulationTests : IDisposable
     {
         _memory.Update(state => state with { PoolKubelet = """{"maxPods":60}""" });
 
-        await ReportAsync(new ControlPlaneNodeSpec { PoolKubelet = """{"maxPods":50}""" }, NodePoolKubeletOverrides.RestoredAnnotation);
+        await ReportAsync(new ControlPlaneNodeSpec { PoolKubelet = """{"maxPods":50}""" }, PoolKubelet.RestoredAnnotation);
 
         Assert.Equal("""{"maxPods":60}""", _memory.State.PoolKubelet);
     }

@@ -107,8 +107,7 @@ public sealed class ApplyStepPlannerTests
             .Sample(
                 node =>
                 {
-                    var isVoter =
-                        node.Etcd is { HasIdentity: true, State: EtcdMemberListState.Voter, Refusal: EtcdDataDirectoryRejection.None };
+                    var isVoter = node.Etcd is { HasIdentity: true, State: EtcdMemberListState.Voter, Refusal: EtcdStartRefusal.None };
                     if (
                         isVoter
                         && ApplyStepPlanner.Next(node) is ApplyStep.RemoveManifest(var name)
@@ -186,11 +185,11 @@ public sealed class ApplyStepPlannerTests
             );
 
     [Theory]
-    [InlineData(nameof(EtcdMemberListState.NotListed), nameof(EtcdDataDirectoryRejection.None), true)]
-    [InlineData(nameof(EtcdMemberListState.Foreign), nameof(EtcdDataDirectoryRejection.None), true)]
-    [InlineData(nameof(EtcdMemberListState.Voter), nameof(EtcdDataDirectoryRejection.DamagedData), true)]
-    [InlineData(nameof(EtcdMemberListState.Voter), nameof(EtcdDataDirectoryRejection.None), false)]
-    [InlineData(nameof(EtcdMemberListState.Unknown), nameof(EtcdDataDirectoryRejection.DamagedData), false)]
+    [InlineData(nameof(EtcdMemberListState.NotListed), nameof(EtcdStartRefusal.None), true)]
+    [InlineData(nameof(EtcdMemberListState.Foreign), nameof(EtcdStartRefusal.None), true)]
+    [InlineData(nameof(EtcdMemberListState.Voter), nameof(EtcdStartRefusal.DamagedData), true)]
+    [InlineData(nameof(EtcdMemberListState.Voter), nameof(EtcdStartRefusal.None), false)]
+    [InlineData(nameof(EtcdMemberListState.Unknown), nameof(EtcdStartRefusal.DamagedData), false)]
     public void Next_MemberIsGone_StopsTheApiServerBeforeEtcd(string standing, string refusal, bool stops)
     {
         var settled = Observations.Settled;
@@ -200,7 +199,7 @@ public sealed class ApplyStepPlannerTests
             {
                 HasStarted = true,
                 State = Enum.Parse<EtcdMemberListState>(standing),
-                Refusal = Enum.Parse<EtcdDataDirectoryRejection>(refusal),
+                Refusal = Enum.Parse<EtcdStartRefusal>(refusal),
             },
         };
         ManifestFile[] without = [.. node.Manifests.Where(manifest => manifest.Component != ComponentNames.ApiServer)];
@@ -264,10 +263,10 @@ public sealed class ApplyStepPlannerTests
     }
 
     [Theory]
-    [InlineData(DisruptionDenialReason.None, true)]
-    [InlineData(DisruptionDenialReason.NoVoterToSpare, true)]
-    [InlineData(DisruptionDenialReason.UnhealthyVoter, false)]
-    public void Next_NodeIsLeavingAndOthersServe_StopsItsApiServerFirst(DisruptionDenialReason refusal, bool stops)
+    [InlineData(DisruptionBlocker.None, true)]
+    [InlineData(DisruptionBlocker.NoVoterToSpare, true)]
+    [InlineData(DisruptionBlocker.UnhealthyVoter, false)]
+    public void Next_NodeIsLeavingAndOthersServe_StopsItsApiServerFirst(DisruptionBlocker refusal, bool stops)
     {
         var node = Observations.Settled with
         {
@@ -275,10 +274,7 @@ public sealed class ApplyStepPlannerTests
             Etcd = Observations.Settled.Etcd with
             {
                 Backends = ["https://10.0.0.2:2379"],
-                Gate =
-                    refusal == DisruptionDenialReason.None
-                        ? DisruptionCheckResult.Allow("fine")
-                        : DisruptionCheckResult.Refuse("not now", refusal),
+                Gate = refusal == DisruptionBlocker.None ? GateDecision.Allow("fine") : GateDecision.Refuse("not now", refusal),
             },
         };
 
@@ -355,7 +351,7 @@ public sealed class ApplyStepPlannerTests
                 Observations.Run("etcd-r2", 2, 5),
                 Observations.Run("etcd-r1", 1, 9),
             ],
-            Etcd = Observations.Settled.Etcd with { Gate = DisruptionCheckResult.Refuse("shut") },
+            Etcd = Observations.Settled.Etcd with { Gate = GateDecision.Refuse("shut") },
         };
 
         Assert.Equal(new ApplyStep.RemoveManifest("etcd-r1"), ApplyStepPlanner.Next(node));
@@ -366,6 +362,6 @@ public sealed class ApplyStepPlannerTests
         node.Etcd.HasIdentity
         && (
             node.Etcd.State is EtcdMemberListState.NotListed or EtcdMemberListState.Foreign or EtcdMemberListState.Invited
-            || (node.Etcd.State != EtcdMemberListState.Unknown && node.Etcd.Refusal != EtcdDataDirectoryRejection.None)
+            || (node.Etcd.State != EtcdMemberListState.Unknown && node.Etcd.Refusal != EtcdStartRefusal.None)
         );
 }

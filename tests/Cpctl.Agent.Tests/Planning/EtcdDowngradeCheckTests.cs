@@ -20,7 +20,7 @@ public sealed class EtcdDowngradeCheckTests
                 2,
                 6445,
                 Observations.Target.Pods,
-                [new RevisionFile(AgentAppliedSettings.FilePath, ComponentNames.Settings, "version: v1.20.2\netcd:\n  version: 3.4.23\n")]
+                [new RevisionFile(NodeSettings.FilePath, ComponentNames.Settings, "version: v1.20.2\netcd:\n  version: 3.4.23\n")]
             ),
             LastGood = lastGood,
             Manifests =

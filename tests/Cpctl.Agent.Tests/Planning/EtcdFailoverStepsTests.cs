@@ -104,7 +104,7 @@ public sealed class EtcdFailoverStepsTests
     public void Next_JoiningNodesLearnerRefusesItsData_TheApiServerStaysAway()
     {
         var node = Joining(ComponentNames.Agent, ComponentNames.Etcd) with { Failover = EtcdFailoverState.Open };
-        var damaged = node.Etcd with { Refusal = EtcdDataDirectoryRejection.DamagedData, Health = PodHealth.Bad("it has ended") };
+        var damaged = node.Etcd with { Refusal = EtcdStartRefusal.DamagedData, Health = PodHealth.Bad("it has ended") };
 
         Assert.Equal(new ApplyStep.RemoveManifest("etcd-r2"), ApplyStepPlanner.Next(node with { Etcd = damaged }));
     }
@@ -135,7 +135,7 @@ public sealed class EtcdFailoverStepsTests
         var shut = Replacing with
         {
             Failover = EtcdFailoverState.Open,
-            Etcd = Replacing.Etcd with { Gate = DisruptionCheckResult.Refuse("cp2 is down") },
+            Etcd = Replacing.Etcd with { Gate = GateDecision.Refuse("cp2 is down") },
         };
         Assert.IsType<ApplyStep.CloseFailover>(ApplyStepPlanner.Next(shut));
         Assert.IsType<ApplyStep.Wait>(ApplyStepPlanner.Next(shut with { Failover = EtcdFailoverState.Closed }));

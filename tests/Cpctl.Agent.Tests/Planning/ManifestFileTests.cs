@@ -36,7 +36,7 @@ public sealed class ManifestFileTests
         {
             var pinned = ManifestFile.WithUid(file.Text, "0123");
 
-            Assert.Equal("0123", (string?)YamlJsonConverter.Read(pinned)!["metadata"]!["uid"]);
+            Assert.Equal("0123", (string?)Yaml.Read(pinned)!["metadata"]!["uid"]);
             Assert.Equal(pinned, ManifestFile.WithUid(pinned, "abcd"));
             Assert.Equal(file.Text, ManifestFile.WithoutUid(pinned));
         });
@@ -50,7 +50,7 @@ public sealed class ManifestFileTests
             .SelectMany(file => PodStartRequirements.Read(file.Text).Images);
 
         Assert.Equal(
-            ComponentImages.All(TestSpecs.Spec(), TestSpecs.Facts).Order(StringComparer.Ordinal),
+            Images.All(TestSpecs.Spec(), TestSpecs.Facts).Order(StringComparer.Ordinal),
             images.Distinct().Order(StringComparer.Ordinal)
         );
     }

@@ -26,7 +26,7 @@ internal static class Observations
                 Pod(ComponentNames.Operator, "cpctl-operator"),
                 Pod(ComponentNames.Agent, "cpctl-agent-r2"),
             ],
-            [.. RevisionKeyFingerprints.Render(new ClusterKeysStatus { KmsEndpoints = [KmsEndpoint] })]
+            [.. RevisionKeys.Render(new ClusterKeysStatus { KmsEndpoints = [KmsEndpoint] })]
         );
 
     /// <summary>The plugin statuses of a node whose KMS plugin, which the API server needs, does not answer.</summary>
@@ -52,7 +52,7 @@ internal static class Observations
                 HasData = true,
                 State = EtcdMemberListState.Voter,
                 Health = PodHealth.Good,
-                Gate = DisruptionCheckResult.Allow("fine"),
+                Gate = GateDecision.Allow("fine"),
             },
         };
 
@@ -127,12 +127,12 @@ internal static class Observations
             .Array[Names.Length]
             .Select(states => (IReadOnlyList<ManifestFile>)[.. Names.Zip(states, ToManifest).OfType<ManifestFile>()]);
 
-    private static Gen<IReadOnlyList<ObservedStaticPod>> Runs =>
+    private static Gen<IReadOnlyList<RuntimePod>> Runs =>
         Gen.Select(Gen.Int[0, 99], Gen.Int[1, 9])
             .Array[Names.Length]
             .Select(states =>
-                (IReadOnlyList<ObservedStaticPod>)
-                    [.. Names.Zip(states, (name, state) => ToRun(name, state.Item1, state.Item2)).OfType<ObservedStaticPod>()]
+                (IReadOnlyList<RuntimePod>)
+                    [.. Names.Zip(states, (name, state) => ToRun(name, state.Item1, state.Item2)).OfType<RuntimePod>()]
             );
 
     private static Gen<IReadOnlyDictionary<string, PodHealth>> Healths =>
@@ -149,7 +149,7 @@ internal static class Observations
                 Gen.Select(Percent(90), Gen.Bool, Gen.Bool, Percent(60)),
                 Gen.Int[0, 99],
                 Gen.Enum<EtcdMemberListState>(),
-                Gen.Enum<EtcdDataDirectoryRejection>()
+                Gen.Enum<EtcdStartRefusal>()
             )
             .Select(
                 (own, members, percent, standing, refusal) =>
@@ -160,12 +160,12 @@ internal static class Observations
                         HasData = own.Item3,
                         IdentityIsStale = own.Item4,
                         State = percent < 70 ? EtcdMemberListState.Voter : standing,
-                        Refusal = percent < 80 ? EtcdDataDirectoryRejection.None : refusal,
+                        Refusal = percent < 80 ? EtcdStartRefusal.None : refusal,
                         Health = members.Item1 ? PodHealth.Good : PodHealth.Bad("down"),
                         IsLeader = members.Item2,
                         HasOtherVoters = members.Item3,
                         Backends = members.Item3 ? ["https://10.0.0.2:2379"] : [],
-                        Gate = members.Item4 ? DisruptionCheckResult.Allow("fine") : DisruptionCheckResult.Refuse("shut"),
+                        Gate = members.Item4 ? GateDecision.Allow("fine") : GateDecision.Refuse("shut"),
                     }
             );
 
@@ -182,16 +182,16 @@ internal static class Observations
             _ => new ManifestFile(name, "other " + Text(name, 6445)),
         };
 
-    private static ObservedStaticPod? ToRun(string name, int state, int since) =>
+    private static RuntimePod? ToRun(string name, int state, int since) =>
         state switch
         {
             < 92 => IsTargets(name) ? Run(name, 2, since) : null,
             < 95 => IsTargets(name) ? null : Run(name, 2, since),
             < 98 => Run(name, 1, since),
-            _ => new ObservedStaticPod(name, 2, null, true, "c", 0, null),
+            _ => new RuntimePod(name, 2, null, true, "c", 0, null),
         };
 
-    public static ObservedStaticPod Run(string name, long revision, int since) =>
+    public static RuntimePod Run(string name, long revision, int since) =>
         new(name, revision, DateTimeOffset.UnixEpoch.AddSeconds(since), true, "c-" + name, 0, null);
 
     public static string Text(string name, int slot) => $"{name} --secure-port={slot}";

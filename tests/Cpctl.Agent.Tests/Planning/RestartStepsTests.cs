@@ -26,7 +26,7 @@ public sealed class RestartStepsTests
     [Fact]
     public void Next_EtcdAndTheGateIsShut_Waits()
     {
-        var etcd = Observations.Settled.Etcd with { Gate = DisruptionCheckResult.Refuse("cp2 is unhealthy") };
+        var etcd = Observations.Settled.Etcd with { Gate = GateDecision.Refuse("cp2 is unhealthy") };
         var step = ApplyStepPlanner.Next(Observations.Settled with { RestartNext = ComponentNames.Etcd, Etcd = etcd });
         Assert.Contains("cp2 is unhealthy", Assert.IsType<ApplyStep.Wait>(step).Reason, StringComparison.Ordinal);
     }

@@ -98,7 +98,7 @@ public sealed class PodNetworkControllerTests : IDisposable
 
     private Task<TimeSpan> RoundAsync(string settings)
     {
-        TemporaryNode.Write(_machine.Paths.At(AgentAppliedSettings.FilePath), settings);
+        TemporaryNode.Write(_machine.Paths.At(NodeSettings.FilePath), settings);
         return _controller.RoundAsync(Cancellation);
     }
 

@@ -37,7 +37,7 @@ public sealed class RegistryCredentialsWatchTests : IDisposable
         Assert.Equal("dTpw", DockerConfigCredentials.Read(Paths.RegistryCredentialsFile).For("registry.example.org/etcd:1")?.Auth);
 
         Apply(null);
-        Assert.Equal(new PendingRegistryCredentials(null, null), Memory.PendingCredentials);
+        Assert.Equal(new PendingCredentials(null, null), Memory.PendingCredentials);
     }
 
     [Theory]

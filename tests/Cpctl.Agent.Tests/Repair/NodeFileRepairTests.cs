@@ -373,7 +373,7 @@ public sealed class NodeFileRepairTests : IDisposable
         Assert.True(Repair.HadIdentity);
     }
 
-    private static string? Read(string file) => NodeFileRepairer.TryLoad(() => File.ReadAllText(file));
+    private static string? Read(string file) => FileRepair.TryLoad(() => File.ReadAllText(file));
 
     private static void Damage(string file, string? content)
     {

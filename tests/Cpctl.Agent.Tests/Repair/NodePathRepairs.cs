@@ -41,7 +41,7 @@ internal static class NodePathRepairs
                 "MembershipFile EtcdDataDirectory EvictedNodesFile AgentJournal KubeletProgramsDirectory AgentLock LocksDirectory",
             ["SigningKeysFetcherTests"] = "SignersFile SpareSignersFile",
             ["CpctlHostInstallerTests"] = "BinDirectory",
-            ["HostRepairTests and HostRepairServiceMonitorTests"] = "KubeletGuardFile KubeletDropInFile MachineUnitsMarker",
+            ["HostRepairTests and HostRepairWatchTests"] = "KubeletGuardFile KubeletDropInFile MachineUnitsMarker",
             ["MachineServiceStateStoreTests"] = "MachineRequestFile MachineStateFile MachineLedgerFile",
             ["rewritten from the API within a minute"] =
                 "ControlPlaneFile ApiServersFile AdministratorsMarker RegistryCredentialsFile RegistryHostsDirectory CniConfigDirectory",

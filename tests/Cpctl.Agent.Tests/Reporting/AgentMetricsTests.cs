@@ -56,9 +56,9 @@ public sealed class AgentMetricsTests : IDisposable
         work.Target(2);
         work.Failed(new ApplyStep.Redirect(6445));
         work.Done(new ApplyStep.Redirect(6445));
-        work.Gate(DisruptionDenialReason.UnhealthyVoter);
-        work.Gate(DisruptionDenialReason.UnhealthyVoter);
-        work.Gate(DisruptionDenialReason.None);
+        work.Gate(DisruptionBlocker.UnhealthyVoter);
+        work.Gate(DisruptionBlocker.UnhealthyVoter);
+        work.Gate(DisruptionBlocker.None);
         work.Done(new ApplyStep.Commit(2));
 
         var text = sut.Write();
@@ -85,7 +85,7 @@ public sealed class AgentMetricsTests : IDisposable
         Assert.Contains("cpctl_etcd_leader_changes_total 0\n", text, StringComparison.Ordinal);
     }
 
-    private static AgentNodeReport Report() =>
+    private static NodeReport Report() =>
         new()
         {
             Time = DateTimeOffset.UnixEpoch,

@@ -140,7 +140,7 @@ public sealed class FailingNodeTests
         node.Status!.LastHeartbeat = _time.GetUtcNow();
         _time.Advance(TimeSpan.FromSeconds(60));
 
-        Assert.Equal(ConditionReasons.AsExpected, Degraded(new NodeClockOffsetTracker(_time).Receive(node)).Reason);
+        Assert.Equal(ConditionReasons.AsExpected, Degraded(new NodeClocks(_time).Receive(node)).Reason);
     }
 
     [Theory]
@@ -150,7 +150,7 @@ public sealed class FailingNodeTests
     public async Task ClocksDiffer_AReportingNodeIsObserved(int operatorIsAhead)
     {
         var clock = new FakeTimeProvider(_time.GetUtcNow().AddSeconds(operatorIsAhead));
-        var clocks = new NodeClockOffsetTracker(clock);
+        var clocks = new NodeClocks(clock);
         await RunAsync(15);
         clocks.Receive(Node());
         clock.Advance(TimeSpan.FromSeconds(15));
@@ -266,12 +266,12 @@ public sealed class FailingNodeTests
 
     private ConditionResult Degraded(ControlPlaneNode node) => DegradedConditionRule.Decide(Inputs(node));
 
-    private ControlPlaneStatusInputs Inputs(ControlPlaneNode node) =>
+    private StatusInputs Inputs(ControlPlaneNode node) =>
         new()
         {
             ControlPlane = new ControlPlane(),
             Nodes = [node],
-            Rollout = RolloutNodeStateBuilder.Read([node], new ControlPlane(), _time.GetUtcNow()),
+            Rollout = RolloutNodeList.Read([node], new ControlPlane(), _time.GetUtcNow()),
             VersionOf = _ => null,
             Now = _time.GetUtcNow(),
         };

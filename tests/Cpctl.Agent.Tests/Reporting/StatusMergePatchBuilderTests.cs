@@ -147,7 +147,7 @@ public sealed class StatusMergePatchBuilderTests
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
     }
 
-    private sealed class RefusingApi(KubernetesApiException refusal) : IAgentClusterClient
+    private sealed class RefusingApi(KubernetesApiException refusal) : IAgentApi
     {
         public ControlPlaneNode? Node => null;
 

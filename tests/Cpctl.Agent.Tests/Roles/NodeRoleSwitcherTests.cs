@@ -14,7 +14,7 @@ namespace Cpctl.Agent.Tests.Roles;
 public sealed class NodeRoleSwitcherTests : IDisposable
 {
     private static readonly PkiSettings Settings = PkiSettings.From(TestSpecs.Spec(), TestSpecs.Node.Endpoint);
-    private static readonly ClusterKeySet Signers = ClusterKeySet.Create(Settings, TimeProvider.System);
+    private static readonly SignerSet Signers = SignerSet.Create(Settings, TimeProvider.System);
 
     private readonly NodePaths _paths = new(Directory.CreateTempSubdirectory("cpctl-role-").FullName);
 

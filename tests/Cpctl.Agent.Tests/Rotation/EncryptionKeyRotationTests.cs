@@ -13,7 +13,7 @@ public sealed class EncryptionKeyRotationTests
         using var simulation = await SimulatedRotation.CreateAsync(3);
         simulation.Use(simulation.Nodes[0], 1);
         simulation.Use(simulation.Nodes[1], 2);
-        simulation.Request(RotationTargetNames.Encryption);
+        simulation.Request(RotationName.Encryption);
         await simulation.SettleAsync();
 
         Assert.Equal(RotationStepNames.Complete, simulation.Rotation!.Step);
@@ -41,7 +41,7 @@ public sealed class EncryptionKeyRotationTests
         }
 
         var key = simulation.Nodes[0].Signers.Encryption;
-        Assert.Equal((RotationStepNames.Complete, RotationTargetNames.Encryption), (simulation.Rotation!.Step, simulation.Rotation.Name));
+        Assert.Equal((RotationStepNames.Complete, RotationName.Encryption), (simulation.Rotation!.Step, simulation.Rotation.Name));
         Assert.Equal([key.Active.Name], simulation.Values.EncryptionKeysOf("configmaps"));
         Assert.Equal([key.Active.Name], simulation.Values.EncryptionKeysOf("secrets"));
 
@@ -61,7 +61,7 @@ public sealed class EncryptionKeyRotationTests
     {
         using var simulation = await SimulatedRotation.CreateAsync(3);
         simulation.Encrypt("secrets", "configmaps");
-        simulation.Request(RotationTargetNames.Encryption);
+        simulation.Request(RotationName.Encryption);
         await simulation.SettleAsync();
 
         // The rotation goes on when the spec is valid, for only then there are revisions.

@@ -32,7 +32,7 @@ internal sealed record LoadedKeys(
     /// <param name="encryption">The directory that the API server sees as that of its EncryptionConfiguration.</param>
     public static LoadedKeys Read(NodePaths paths, string encryption) =>
         new(
-            ReadProviders(YamlJsonConverter.Read(File.ReadAllText(Path.Combine(encryption, "config.yaml")))!),
+            ReadProviders(Yaml.Read(File.ReadAllText(Path.Combine(encryption, "config.yaml")))!),
             [
                 .. File.ReadLines(Path.Combine(encryption, "config.yaml"))
                     .Where(line => line.Contains("endpoint: ", StringComparison.Ordinal))

@@ -11,9 +11,9 @@ namespace Cpctl.Agent.Tests.Rotation;
 public sealed class ProvidedAuthorityTests
 {
     [Theory]
-    [InlineData(RotationTargetNames.Etcd, CaKind.Etcd, Traits = ["Category", "Full"])]
-    [InlineData(RotationTargetNames.FrontProxy, CaKind.FrontProxy, Traits = ["Category", "Full"])]
-    [InlineData(RotationTargetNames.Cluster, CaKind.Cluster)]
+    [InlineData(RotationName.Etcd, CaKind.Etcd, Traits = ["Category", "Full"])]
+    [InlineData(RotationName.FrontProxy, CaKind.FrontProxy, Traits = ["Category", "Full"])]
+    [InlineData(RotationName.Cluster, CaKind.Cluster)]
     public async Task Rotate_Provided_EndsWithItAlone(string name, CaKind kind)
     {
         using var simulation = await SimulatedRotation.CreateAsync(3);
@@ -32,7 +32,7 @@ public sealed class ProvidedAuthorityTests
     {
         using var simulation = await SimulatedRotation.CreateAsync(3);
         var brought = Make(simulation, CaKind.Etcd);
-        await simulation.RequestAsync(RotationTargetNames.Etcd, brought);
+        await simulation.RequestAsync(RotationName.Etcd, brought);
 
         var secret = (await simulation.ProvidedAsync())!;
         Assert.Equal(simulation.Nodes.Select(node => node.Name), secret.Data!.Keys.Order(StringComparer.Ordinal));
@@ -46,7 +46,7 @@ public sealed class ProvidedAuthorityTests
     {
         using var simulation = await SimulatedRotation.CreateAsync(3);
         var brought = Make(simulation, CaKind.Etcd);
-        await simulation.RequestAsync(RotationTargetNames.Etcd, brought);
+        await simulation.RequestAsync(RotationName.Etcd, brought);
         await simulation.RotateAndDieAsync();
         await simulation.SettleAsync();
 
@@ -60,7 +60,7 @@ public sealed class ProvidedAuthorityTests
     {
         using var simulation = await SimulatedRotation.CreateAsync(1);
         var brought = Make(simulation, CaKind.FrontProxy);
-        await simulation.RequestAsync(RotationTargetNames.FrontProxy, brought);
+        await simulation.RequestAsync(RotationName.FrontProxy, brought);
         await simulation.SettleAsync();
         var controlPlane = simulation.Cluster.ControlPlane;
         controlPlane.Spec.Certificates.RotateEvery = new RotationIntervals { FrontProxy = "24h" };
@@ -106,7 +106,7 @@ public sealed class ProvidedAuthorityTests
             "expired meanwhile" => CaKeyPair.Create(CaKind.Etcd, KeyAlgorithm.EcdsaP256, TimeSpan.FromMinutes(1), simulation.Cluster.Time),
             _ => Make(simulation, CaKind.Etcd),
         };
-        await simulation.RequestAsync(RotationTargetNames.Etcd, brought);
+        await simulation.RequestAsync(RotationName.Etcd, brought);
         await BreakAsync(simulation, fault);
         await simulation.SettleAsync();
 
@@ -119,7 +119,7 @@ public sealed class ProvidedAuthorityTests
         );
         Assert.Null(await simulation.ProvidedAsync());
 
-        simulation.Request(RotationTargetNames.Etcd);
+        simulation.Request(RotationName.Etcd);
         await simulation.SettleAsync();
         Assert.Equal(RotationStepNames.Complete, simulation.Rotation.Step);
     }

@@ -27,7 +27,7 @@ internal sealed class RotatingNode : IDisposable
     private readonly FakeCluster _cluster;
     private readonly NodeIdentity _identity;
     private readonly NodeCredentialsPreparer _preparation;
-    private readonly LocalClusterKeySetCache _signers;
+    private readonly LocalSignerSetCache _signers;
     private readonly string _root = TemporaryFolder.CreateInMemory().FullName;
     private readonly Dictionary<string, long> _started = [];
     private readonly Dictionary<string, long> _clusterStarted = [];
@@ -38,7 +38,7 @@ internal sealed class RotatingNode : IDisposable
     {
         _cluster = cluster;
         Paths = new NodePaths(_root);
-        _signers = new LocalClusterKeySetCache(Paths);
+        _signers = new LocalSignerSetCache(Paths);
         _identity = new NodeIdentity(name, $"10.0.0.{name[2..]}", NodeRole.ControlPlane, clusterId, TestEndpoint);
         var follower = new SigningKeysFetcher(
             cluster.Kubernetes,
@@ -63,7 +63,7 @@ internal sealed class RotatingNode : IDisposable
 
     public bool Runs => _started.Count > 0;
 
-    public ClusterKeySet Signers => _signers.Required();
+    public SignerSet Signers => _signers.Required();
 
     /// <summary>What etcd and the API server trust of etcd, as they read it when they started.</summary>
     public IReadOnlyList<string> EtcdTrust { get; private set; } = [];
@@ -227,7 +227,7 @@ internal sealed class RotatingNode : IDisposable
     /// <summary>What its API server reads when it starts. It never waits for a KMS plugin whose socket it does not see.</summary>
     private LoadedKeys ReadKeys()
     {
-        var volumes = YamlJsonConverter.Read(ApiServerManifest)!["spec"]!["volumes"]!.AsArray();
+        var volumes = Yaml.Read(ApiServerManifest)!["spec"]!["volumes"]!.AsArray();
         var encryption = volumes.Single(volume => (string?)volume!["name"] == "encryption")!["hostPath"]!["path"]!;
         var keys = LoadedKeys.Read(Paths, Paths.At((string)encryption!));
         Assert.All(keys.KmsEndpoints, _ => Assert.Contains("mountPath: /run/kms", ApiServerManifest, StringComparison.Ordinal));

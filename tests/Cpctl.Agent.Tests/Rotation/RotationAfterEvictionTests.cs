@@ -15,7 +15,7 @@ public sealed class RotationAfterEvictionTests
     {
         using var simulation = await SimulatedRotation.CreateAsync(4);
         var gone = simulation.Nodes[3];
-        var evicted = new EvictedNodeStore(simulation.Cluster.Kubernetes);
+        var evicted = new EvictedNodes(simulation.Cluster.Kubernetes);
         await evicted.PutAsync(
             new EvictedNode
             {
@@ -57,7 +57,7 @@ public sealed class RotationAfterEvictionTests
     public async Task Rotate_ANodeWasEvictedAndTheControlPlaneIsReplacedMeanwhile_EachKeyIsRotatedOnce(string step)
     {
         using var simulation = await SimulatedRotation.CreateAsync(3);
-        var evicted = new EvictedNodeStore(simulation.Cluster.Kubernetes);
+        var evicted = new EvictedNodes(simulation.Cluster.Kubernetes);
         await evicted.PutAsync(
             new EvictedNode
             {
@@ -66,7 +66,7 @@ public sealed class RotationAfterEvictionTests
                 Role = NodeRoles.ControlPlane,
                 EvictedAt = simulation.Cluster.Time.GetUtcNow(),
                 Generation = 0,
-                Unrotated = [RotationTargetNames.Cluster, RotationTargetNames.Etcd],
+                Unrotated = [RotationName.Cluster, RotationName.Etcd],
             },
             TestContext.Current.CancellationToken
         );

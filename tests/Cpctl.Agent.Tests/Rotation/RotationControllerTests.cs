@@ -26,7 +26,7 @@ public sealed class RotationControllerTests
         using var simulation = await SimulatedRotation.CreateAsync(2);
         var (api, token) = (simulation.Cluster.Kubernetes, TestContext.Current.CancellationToken);
         await api.DeleteAsync(ResourceTypes.Secrets, WellKnownNames.SystemNamespace, WellKnownNames.SignersSecret, token);
-        simulation.Request(RotationTargetNames.FrontProxy);
+        simulation.Request(RotationName.FrontProxy);
 
         var refusal = await Assert.ThrowsAsync<InvalidOperationException>(simulation.RotateAsync);
 
@@ -39,9 +39,9 @@ public sealed class RotationControllerTests
     }
 
     [Theory]
-    [InlineData(RotationTargetNames.Etcd, CaKind.Etcd)]
-    [InlineData(RotationTargetNames.FrontProxy, CaKind.FrontProxy)]
-    [InlineData(RotationTargetNames.Cluster, CaKind.Cluster)]
+    [InlineData(RotationName.Etcd, CaKind.Etcd)]
+    [InlineData(RotationName.FrontProxy, CaKind.FrontProxy)]
+    [InlineData(RotationName.Cluster, CaKind.Cluster)]
     public async Task Rotate_Asked_EndsWithTheNewAuthorityAlone(string name, CaKind kind)
     {
         using var simulation = await SimulatedRotation.CreateAsync(3);
@@ -63,8 +63,8 @@ public sealed class RotationControllerTests
 
     /// <summary>`kubectl replace --force`, or a tool that deletes and creates: the request comes along, the status does not.</summary>
     [Theory]
-    [InlineData(RotationTargetNames.Cluster)]
-    [InlineData(RotationTargetNames.Etcd, Traits = ["Category", "Full"])]
+    [InlineData(RotationName.Cluster)]
+    [InlineData(RotationName.Etcd, Traits = ["Category", "Full"])]
     public async Task Rotate_TheControlPlaneIsMadeAgainAfterwards_NothingIsRotatedAgain(string name)
     {
         using var simulation = await SimulatedRotation.CreateAsync(3);
@@ -95,10 +95,10 @@ public sealed class RotationControllerTests
     public async Task Rotate_AnEarlierRequestIsAppliedAgain_NothingIsRotatedAgain()
     {
         using var simulation = await SimulatedRotation.CreateAsync(3);
-        simulation.Request(RotationTargetNames.FrontProxy);
+        simulation.Request(RotationName.FrontProxy);
         await simulation.SettleAsync();
         var saved = simulation.Cluster.ControlPlane.Metadata.Annotations;
-        simulation.Request(RotationTargetNames.Etcd);
+        simulation.Request(RotationName.Etcd);
         await simulation.SettleAsync();
         var before = simulation.Nodes[0].Signers.Generation;
         var now = simulation.Cluster.ControlPlane;
@@ -115,7 +115,7 @@ public sealed class RotationControllerTests
     {
         using var simulation = await SimulatedRotation.CreateAsync(3);
         using var intruder = await simulation.PatchInABoxAsync("cp9");
-        simulation.Request(RotationTargetNames.FrontProxy);
+        simulation.Request(RotationName.FrontProxy);
         await simulation.SettleAsync();
 
         Assert.Equal(RotationStepNames.Complete, simulation.Rotation!.Step);
@@ -132,7 +132,7 @@ public sealed class RotationControllerTests
         await simulation.PatchSignersAsync(
             new JsonObject { ["metadata"] = new JsonObject { ["annotations"] = new JsonObject { ["cpctl.dev/signed-boxes"] = null } } }
         );
-        simulation.Request(RotationTargetNames.FrontProxy);
+        simulation.Request(RotationName.FrontProxy);
         await simulation.SettleAsync();
 
         Assert.Null(simulation.Rotation);
@@ -149,7 +149,7 @@ public sealed class RotationControllerTests
         Assert.All(simulation.Nodes, node => Assert.True(node.Signers.IsAuthenticated));
         Assert.All(simulation.Nodes, node => Assert.Equal(0, node.Signers.Generation));
 
-        simulation.Request(RotationTargetNames.Cluster);
+        simulation.Request(RotationName.Cluster);
         await simulation.SettleAsync();
 
         Assert.Equal(RotationStepNames.Complete, simulation.Rotation!.Step);
@@ -163,7 +163,7 @@ public sealed class RotationControllerTests
     {
         using var simulation = await SimulatedRotation.CreateAsync(3);
         simulation.Use(simulation.Nodes[0], 1);
-        simulation.Request(RotationTargetNames.ServiceAccount);
+        simulation.Request(RotationName.ServiceAccount);
         await simulation.WorkAsync(rounds: 6);
         Assert.Equal(RotationStepNames.Reissuing, simulation.Rotation!.Step);
         Assert.Equal("the old key is still needed for tokens until 2026-01-02 13:00:00Z", simulation.Rotation.Waiting);
@@ -179,11 +179,11 @@ public sealed class RotationControllerTests
     public async Task Rotate_AnotherAskedMeanwhile_IsDoneAfterwards()
     {
         using var simulation = await SimulatedRotation.CreateAsync(1);
-        simulation.Request(RotationTargetNames.Etcd);
+        simulation.Request(RotationName.Etcd);
         await simulation.RotateAndDieAsync();
-        simulation.Request(RotationTargetNames.FrontProxy);
+        simulation.Request(RotationName.FrontProxy);
         await simulation.SettleAsync();
-        Assert.Equal((RotationTargetNames.FrontProxy, RotationStepNames.Complete), (simulation.Rotation!.Name, simulation.Rotation.Step));
+        Assert.Equal((RotationName.FrontProxy, RotationStepNames.Complete), (simulation.Rotation!.Name, simulation.Rotation.Step));
         Assert.All([CaKind.Etcd, CaKind.FrontProxy], kind =>
         {
             Assert.NotEqual(simulation.Initial[kind].Active.Fingerprint, simulation.Nodes[0].Signers[kind].Active.Fingerprint);
@@ -195,7 +195,7 @@ public sealed class RotationControllerTests
     public async Task Rotate_Done_TellsNoKeyAnywhere()
     {
         using var simulation = await SimulatedRotation.CreateAsync(2);
-        simulation.Request(RotationTargetNames.Etcd);
+        simulation.Request(RotationName.Etcd);
         await simulation.SettleAsync();
         var told = simulation.Cluster.Kubernetes.Everything();
         foreach (var node in simulation.Nodes)

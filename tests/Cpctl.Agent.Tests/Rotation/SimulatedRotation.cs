@@ -41,21 +41,16 @@ internal sealed class SimulatedRotation : IDisposable
 
     public KeyRotationStatus? Rotation => Cluster.ControlPlane.Status?.Rotation;
 
-    public ClusterKeySet Initial { get; private set; } = null!;
+    public SignerSet Initial { get; private set; } = null!;
 
     public static async Task<SimulatedRotation> CreateAsync(int nodes, string version = "v1.20.2")
     {
         var simulation = new SimulatedRotation(version);
-        simulation.Initial = ClusterKeySet.Create(
+        simulation.Initial = SignerSet.Create(
             PkiSettings.From(simulation.Cluster.ControlPlane.Spec, RotatingNode.TestEndpoint),
             simulation.Cluster.Time
         );
-        var info = ClusterInfoConfigMap.Of(
-            "kubernetes",
-            RotatingNode.TestEndpoint,
-            simulation.Initial.Cluster.Bundle,
-            simulation.Initial.ClusterId
-        );
+        var info = ClusterInfo.Of("kubernetes", RotatingNode.TestEndpoint, simulation.Initial.Cluster.Bundle, simulation.Initial.ClusterId);
         simulation.Cluster.Kubernetes.Put(ResourceTypes.ConfigMaps, info.Deserialize(ResourceTypes.ConfigMaps.Json)!);
         await simulation.Cluster.ReconcileRevisionsAsync();
         for (var i = 0; i < nodes; i++)
@@ -131,7 +126,7 @@ internal sealed class SimulatedRotation : IDisposable
                 caches.ControlPlanes,
                 caches.Nodes,
                 new ReencryptionClients(Values, work => work(Cluster.Kubernetes)),
-                number => caches.Revisions.Find(number) is { } revision ? RevisionKeyFingerprints.Of(revision) : null,
+                number => caches.Revisions.Find(number) is { } revision ? RevisionKeys.Of(revision) : null,
                 new OperatorNodeIdentity(_nodes[0].Name, () => _nodes[0].Key, () => _nodes[0].Signers, RotatingNode.TestEndpoint),
                 Cluster.Time,
                 NullLogger<RotationController>.Instance
@@ -205,7 +200,7 @@ internal sealed class SimulatedRotation : IDisposable
         );
         var old = JsonNode.Parse(Initial.ToJson())!.AsObject();
         old.Remove("authenticated");
-        var signers = ClusterKeySet.FromJson(Encoding.UTF8.GetBytes(old.ToJsonString()));
+        var signers = SignerSet.FromJson(Encoding.UTF8.GetBytes(old.ToJsonString()));
         var boxes = new JsonObject();
         foreach (var node in _nodes)
         {

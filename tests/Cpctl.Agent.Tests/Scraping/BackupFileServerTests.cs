@@ -24,7 +24,7 @@ public sealed class BackupFileServerTests : IDisposable
     {
         _server = new NodePaths(_reader.Paths.At("cp2"));
         var node = new NodeIdentity("cp2", "127.0.0.1", NodeRole.ControlPlane, TestSpecs.Node.ClusterId, TestSpecs.Node.Endpoint);
-        NodeCredentialWriter.EnsureControlPlane(
+        NodeCredentials.EnsureControlPlane(
             _reader.Signers,
             PkiSettings.From(TestSpecs.Spec(), node.Endpoint),
             node,
@@ -90,7 +90,7 @@ public sealed class BackupFileServerTests : IDisposable
 
     private async Task<byte[]> ReadAsync(string name, NodePaths? reader = null)
     {
-        using var handler = new MetricsRequestHandler(_server, new SimulatedReviews(), () => "", TimeProvider.System)
+        using var handler = new ScrapeHandler(_server, new SimulatedReviews(), () => "", TimeProvider.System)
         {
             Bundles = new(() => _cluster),
         };

@@ -96,7 +96,7 @@ public sealed class ComponentMetricsProxyTests : IDisposable
     {
         var server = new MinimalHttpServer((_, _, _) => Task.FromResult(reply), TimeProvider.System, NullLogger.Instance);
         var cancellation = Cancellation;
-        _ = AgentOperatingSystem.AcceptAsync(_listener, connection => server.ServeAsync(connection, cancellation), cancellation);
+        _ = AgentHost.AcceptAsync(_listener, connection => server.ServeAsync(connection, cancellation), cancellation);
     }
 
     private async Task<HttpReply?> CopyAsync(ComponentMetricsProxy? sut = null)

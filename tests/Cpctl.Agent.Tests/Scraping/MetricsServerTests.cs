@@ -23,7 +23,7 @@ public sealed class MetricsServerTests : IDisposable
         _sut = new MetricsServer(
             _address,
             () => Volatile.Read(ref _isEnabled),
-            new MetricsRequestHandler(_node.Paths, new SimulatedReviews(), () => "", _time),
+            new ScrapeHandler(_node.Paths, new SimulatedReviews(), () => "", _time),
             _time,
             NullLogger.Instance
         );
@@ -75,7 +75,7 @@ public sealed class MetricsServerTests : IDisposable
         using var sut = new MetricsServer(
             _address,
             () => true,
-            new MetricsRequestHandler(_node.Paths, new SimulatedReviews(), () => "cpctl_agent_info 1\n", TimeProvider.System),
+            new ScrapeHandler(_node.Paths, new SimulatedReviews(), () => "cpctl_agent_info 1\n", TimeProvider.System),
             TimeProvider.System,
             NullLogger.Instance
         );

@@ -22,13 +22,13 @@ public sealed class PreStopHookTests : IDisposable
     private readonly FakeTimeProvider _time = new(new DateTimeOffset(2026, 3, 1, 11, 0, 0, TimeSpan.Zero));
     private readonly Simulation _simulation = new();
     private readonly ShutdownRequest _shutdown;
-    private readonly AgentStatusCache _view;
+    private readonly AgentStatusView _view;
     private readonly PreStopHook _hook;
 
     public PreStopHookTests()
     {
         _shutdown = new ShutdownRequest(() => false, new WakeupSignal(_time), _time);
-        _view = new AgentStatusCache(_time);
+        _view = new AgentStatusView(_time);
         _hook = new PreStopHook(
             _simulation.Paths,
             new PodObserver(_simulation.Node.Cri, "cp1"),
@@ -98,7 +98,7 @@ public sealed class PreStopHookTests : IDisposable
 
     private void Report(string phase) =>
         _view.Update(
-            new AgentNodeReport
+            new NodeReport
             {
                 Time = _time.GetUtcNow(),
                 Node = new ControlPlaneNode

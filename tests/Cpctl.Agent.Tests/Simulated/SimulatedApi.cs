@@ -7,7 +7,7 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.Agent.Tests.Simulated;
 
 /// <summary>An API that knows some revisions and a target, or is down.</summary>
-internal sealed class SimulatedApi : IAgentClusterClient
+internal sealed class SimulatedApi : IAgentApi
 {
     public Dictionary<long, Revision> Revisions { get; } = [];
 

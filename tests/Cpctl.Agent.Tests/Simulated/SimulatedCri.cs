@@ -3,7 +3,7 @@ using Cpctl.NodeLocal.Cri;
 namespace Cpctl.Agent.Tests.Simulated;
 
 /// <summary>The container runtime's view of a simulated node.</summary>
-internal sealed class SimulatedCri(SimulatedNode node) : ICriClient
+internal sealed class SimulatedCri(SimulatedNode node) : ICri
 {
     public List<string> Pulled { get; } = [];
 

@@ -66,7 +66,7 @@ internal sealed class SimulatedEtcd(SimulatedNode node) : INodeEtcdMember
     }
 
     public Task<ObservedEtcdMember> ObserveAsync(
-        IReadOnlyList<ObservedStaticPod> pods,
+        IReadOnlyList<RuntimePod> pods,
         EtcdObserverInputs hints,
         CancellationToken cancellationToken
     ) =>
@@ -80,12 +80,12 @@ internal sealed class SimulatedEtcd(SimulatedNode node) : INodeEtcdMember
                     !HasQuorum ? EtcdMemberListState.Unknown
                     : HasIdentity || Listed == EtcdMemberListState.NotListed ? Listed
                     : EtcdMemberListState.Invited,
-                Refusal = HasIdentity && IsForeignData ? EtcdDataDirectoryRejection.ForeignData : EtcdDataDirectoryRejection.None,
+                Refusal = HasIdentity && IsForeignData ? EtcdStartRefusal.ForeignData : EtcdStartRefusal.None,
                 Health = Owner is not null && HasQuorum ? PodHealth.Good : PodHealth.Bad("it does not answer"),
                 IsLeader = IsLeader && Serves,
                 HasOtherVoters = true,
                 Backends = ["https://10.0.0.2:2379"],
-                Gate = GateIsShut ? DisruptionCheckResult.Refuse("another voter is down") : DisruptionCheckResult.Allow("fine"),
+                Gate = GateIsShut ? GateDecision.Refuse("another voter is down") : GateDecision.Allow("fine"),
                 BootstrapMemberIsGone = !BootstrapMember,
             }
         );

@@ -12,7 +12,7 @@ internal sealed class SimulatedImages : IImageContentReader
     private readonly Dictionary<string, byte[]> _blobs = new(StringComparer.Ordinal);
 
     /// <summary>What the kubelet of an image answers; by default what the tag says.</summary>
-    public Func<string, string> Answer { get; set; } = image => $"Kubernetes v{ImageTagParser.Version(image)}";
+    public Func<string, string> Answer { get; set; } = image => $"Kubernetes v{ImageTag.Version(image)}";
 
     /// <summary>The path of the kubelet in the images.</summary>
     public string Place { get; set; } = "usr/local/bin/kubelet";

@@ -88,7 +88,7 @@ internal sealed class Simulation : IDisposable
     /// <summary>The memory of the running agent.</summary>
     public AgentStateStore Memory => _memory!;
 
-    public AgentNodeReport? Report { get; private set; }
+    public NodeReport? Report { get; private set; }
 
     /// <summary>Steps done so far, in order, by the journal.</summary>
     public IReadOnlyList<string> Steps =>
@@ -265,7 +265,7 @@ internal sealed class Simulation : IDisposable
 
     public FailureTracker Failures { get; private set; } = null!;
 
-    private AgentStatusCache? LastView { get; set; }
+    private AgentStatusView? LastView { get; set; }
 
     /// <summary>Writes the standby marker for a second agent pod, once that pod runs.</summary>
     private void StandBy()
@@ -290,7 +290,7 @@ internal sealed class Simulation : IDisposable
         INodeCredentialsPreparer preparation = HasRealFiles ? StartWithRealFiles(node) : Preparation;
         _journal = new PhaseJournal(Paths.AgentJournal, _time, HasRealFiles ? 1 << 20 : null);
         _memory = new AgentStateStore(Paths);
-        LastView = new AgentStatusCache(_time);
+        LastView = new AgentStatusView(_time);
         var store = new StagedRevisionStore(Paths, node);
         var parts = new NodeDependencies
         {
@@ -300,7 +300,7 @@ internal sealed class Simulation : IDisposable
             Cri = Node.Cri,
             Preparation = preparation,
             ControlPlane = new ControlPlaneDependencies(Node.Etcd, Node.Slots, Node.Failover),
-            Gate = new NodeDisruptionGate(node.Name, Api, new DisruptionGateClient(Gate, Gate.Time), () => []),
+            Gate = new NodeDisruptionGate(node.Name, Api, new GateClient(Gate, Gate.Time), () => []),
             Leftovers = new TemporaryEtcdCleaner(Paths, node, Node.Cri, _time),
             KmsPlugins = new KmsPluginObserver(
                 (endpoint, _, _, _) => Task.FromResult(new KmsPluginStatus { Endpoint = endpoint, Problem = KmsProblem }),
@@ -348,7 +348,7 @@ internal sealed class Simulation : IDisposable
             var files = NodePlaceholders.Fill(First, node, 6444);
             foreach (var file in files.Where(file => file is { IsManifest: false, Component: ComponentNames.ApiServer }))
                 Write(Paths.At(file.Path), file.Text);
-            ClusterKeySet.Create(PkiSettings.From(TestSpecs.Spec(), node.Endpoint), _time).Save(Paths);
+            SignerSet.Create(PkiSettings.From(TestSpecs.Spec(), node.Endpoint), _time).Save(Paths);
             SealingKey.LoadOrCreate(Paths).Dispose();
             SealingKey.LoadOrCreate(Paths.MachineSealingKeyFile).Dispose();
         }

@@ -18,7 +18,7 @@ namespace Cpctl.Agent.Tests.State;
 public sealed class SignedRevisionTests : IDisposable
 {
     private static readonly PkiSettings Settings = PkiSettings.From(TestSpecs.Spec(), TestSpecs.Node.Endpoint);
-    private static readonly ClusterKeySet Signers = ClusterKeySet.Create(Settings, TimeProvider.System);
+    private static readonly SignerSet Signers = SignerSet.Create(Settings, TimeProvider.System);
     private static readonly CaKeyPair Later = NewAuthority();
     private static readonly Revision First = Revision.After(null, RevisionRenderer.Render(TestSpecs.Spec(), TestSpecs.Facts));
 
@@ -40,20 +40,20 @@ public sealed class SignedRevisionTests : IDisposable
     [Fact]
     public void Verdict_SignedByThisCluster_IsGenuine() =>
         Assert.Equal(
-            new RevisionSignatureResult.VerifiedRevision(IsSignedByAll: true),
+            new RevisionSignatureResult.Verified(IsSignedByAll: true),
             RevisionSignatureResult.Of(RevisionSecret.Of(First, Signers), First, Signers)
         );
 
     [Fact]
     public void Verdict_UnsignedWhereEverythingIsSigned_IsForeign() =>
-        Assert.IsType<RevisionSignatureResult.UntrustedRevision>(
+        Assert.IsType<RevisionSignatureResult.Untrusted>(
             RevisionSignatureResult.Of(RevisionSecret.Of(First, signers: null), First, Signers)
         );
 
     [Fact]
     public void Verdict_ByAnotherCluster_IsForeign() =>
-        Assert.IsType<RevisionSignatureResult.UntrustedRevision>(
-            RevisionSignatureResult.Of(RevisionSecret.Of(First, ClusterKeySet.Create(Settings, TimeProvider.System)), First, Signers)
+        Assert.IsType<RevisionSignatureResult.Untrusted>(
+            RevisionSignatureResult.Of(RevisionSecret.Of(First, SignerSet.Create(Settings, TimeProvider.System)), First, Signers)
         );
 
     [Fact]
@@ -65,7 +65,7 @@ public sealed class SignedRevisionTests : IDisposable
             Metadata = secret.Metadata with { Annotations = RevisionSecret.Of(First, Signers).Metadata.Annotations },
         };
 
-        Assert.IsType<RevisionSignatureResult.UntrustedRevision>(RevisionSignatureResult.Of(stolen, Forged, Signers));
+        Assert.IsType<RevisionSignatureResult.Untrusted>(RevisionSignatureResult.Of(stolen, Forged, Signers));
         Assert.Contains(
             "revision-1 is not used",
             Assert.Throws<InvalidDataException>(() => RevisionSecret.ReadVerified(stolen, Signers)).Message,
@@ -80,10 +80,10 @@ public sealed class SignedRevisionTests : IDisposable
         var after = both.With(CaKind.Cluster, new CaKeyRing { Active = Later });
         var old = RevisionSecret.Of(First, Signers);
 
-        Assert.Equal(new RevisionSignatureResult.VerifiedRevision(IsSignedByAll: false), RevisionSignatureResult.Of(old, First, both));
-        Assert.IsType<RevisionSignatureResult.UntrustedRevision>(RevisionSignatureResult.Of(old, First, after));
-        Assert.IsType<RevisionSignatureResult.VerifiedRevision>(RevisionSignatureResult.Of(RevisionSecret.Of(First, both), First, Signers));
-        Assert.IsType<RevisionSignatureResult.VerifiedRevision>(RevisionSignatureResult.Of(RevisionSecret.Of(First, both), First, after));
+        Assert.Equal(new RevisionSignatureResult.Verified(IsSignedByAll: false), RevisionSignatureResult.Of(old, First, both));
+        Assert.IsType<RevisionSignatureResult.Untrusted>(RevisionSignatureResult.Of(old, First, after));
+        Assert.IsType<RevisionSignatureResult.Verified>(RevisionSignatureResult.Of(RevisionSecret.Of(First, both), First, Signers));
+        Assert.IsType<RevisionSignatureResult.Verified>(RevisionSignatureResult.Of(RevisionSecret.Of(First, both), First, after));
     }
 
     [Fact]
@@ -160,7 +160,7 @@ public sealed class SignedRevisionTests : IDisposable
                     var cluster = new FakeCluster(TestSpecs.Spec()) { Signers = Signers };
                     var rendered = new HashSet<string>(StringComparer.Ordinal);
                     var edits = 0;
-                    ClusterKeySet before = Signers;
+                    SignerSet before = Signers;
                     foreach (var happening in happenings)
                     {
                         switch (happening)
@@ -201,13 +201,13 @@ public sealed class SignedRevisionTests : IDisposable
                 iter: 60
             );
 
-    private static void AssertNotForged(Secret secret, ClusterKeySet own)
+    private static void AssertNotForged(Secret secret, SignerSet own)
     {
-        if (RevisionSignatureResult.Of(secret, RevisionSecret.Read(secret), own) is not RevisionSignatureResult.UntrustedRevision)
+        if (RevisionSignatureResult.Of(secret, RevisionSecret.Read(secret), own) is not RevisionSignatureResult.Untrusted)
             Assert.NotEqual(Forged.Content.Hash, RevisionSecret.Read(secret).Content.Hash);
     }
 
-    private static ClusterKeySet Rotated(ClusterKeySet signers) =>
+    private static SignerSet Rotated(SignerSet signers) =>
         signers.With(
             CaKind.Cluster,
             signers.Cluster switch

@@ -36,7 +36,7 @@ internal sealed class ApiReaders : IDisposable
         var example = ExampleConfiguration.Text(new SchemaNode(CrdCatalog.ControlPlaneSchema).Property("spec")!);
         return
         [
-            new("configuration", [.. FuzzedReader.Texts(example, YamlJsonConverter.Read(example)!.ToJsonString())], input =>
+            new("configuration", [.. FuzzedReader.Texts(example, Yaml.Read(example)!.ToJsonString())], input =>
                 ClusterConfigReader.Read(Text(input), "cluster.yaml")
             )
             {
@@ -47,8 +47,8 @@ internal sealed class ApiReaders : IDisposable
                 FuzzedReader.Texts(example, Kubeconfig(), "a: &x [1, 1.5, 0x1f, ~, yes]\nb: *x\nc: |\n  text\n---\n- {d: !!str 5}\n"),
                 input =>
                 {
-                    foreach (var document in YamlJsonConverter.ReadAll(Text(input)))
-                        Assert.NotNull(YamlJsonConverter.Read(YamlJsonConverter.Write(document)));
+                    foreach (var document in Yaml.ReadAll(Text(input)))
+                        Assert.NotNull(Yaml.Read(Yaml.Write(document)));
                 },
                 typeof(YamlFormatException)
             ),
@@ -67,7 +67,7 @@ internal sealed class ApiReaders : IDisposable
             ),
             new(
                 "kubeconfig",
-                FuzzedReader.Texts(Kubeconfig(), YamlJsonConverter.Read(Kubeconfig())!.ToJsonString()),
+                FuzzedReader.Texts(Kubeconfig(), Yaml.Read(Kubeconfig())!.ToJsonString()),
                 UseKubeconfig,
                 typeof(CpctlException)
             )
@@ -148,12 +148,12 @@ internal sealed class ApiReaders : IDisposable
             ),
             new("names and addresses", FuzzedReader.Texts("cp1.example.org", "10.0.0.1", "fe80::1%eth0", "::ffff:10.0.0.1"), input =>
             {
-                _ = NodeNameRules.IsValid(Text(input));
+                _ = NodeName.IsValid(Text(input));
                 if (IpAddressRules.TryParse(Text(input), out var address))
                     _ = IpAddressRules.IsUsable(address);
             }),
             new("visible text", FuzzedReader.Texts("a\u001b[2J\u202e line\r\nand 漢字 \U000e0041"), input =>
-                Assert.DoesNotContain(UntrustedTextEscaper.OfLines(Text(input)), c => char.IsControl(c) && c is not ('\n' or '\t'))
+                Assert.DoesNotContain(EscapedText.OfLines(Text(input)), c => char.IsControl(c) && c is not ('\n' or '\t'))
             ),
             new(
                 "container log",
@@ -164,7 +164,7 @@ internal sealed class ApiReaders : IDisposable
                 {
                     var file = Path.Combine(_directory.Path, "log");
                     File.WriteAllBytes(file, input);
-                    Assert.True(ContainerLogReader.ReadLastLines(file, 5).Count <= 5);
+                    Assert.True(ContainerLog.ReadLastLines(file, 5).Count <= 5);
                 }
             ),
             new(

@@ -41,7 +41,7 @@ public sealed class InstallPreflightPhaseTests : IDisposable
         var config = new ControlPlane { Spec = new ControlPlaneSpec { Version = "v1.21.0" } };
         using var journal = await InstallPreflightPhase.PassAsync(
             new SavedBootstrapSettings("cp1", "10.0.0.1", config, config),
-            new NodeCommandDependencies(TimeProvider.System, new FakeHost(), _node.Paths),
+            new NodeServices(TimeProvider.System, new FakeHost(), _node.Paths),
             new SilentProgress(),
             () => Task.CompletedTask
         );

@@ -41,7 +41,7 @@ public sealed class NextStepsMessageTests : IDisposable
 
     [Fact]
     public void Paragraphs_InALineForTheTerminal_KeepTheirLineBreaks() =>
-        Assert.Equal("end\n\none\n  two", EscapedTerminalLine.Of($"end{NextStepsMessage.Paragraphs(["one\n  two"])}"));
+        Assert.Equal("end\n\none\n  two", TerminalLine.Of($"end{NextStepsMessage.Paragraphs(["one\n  two"])}"));
 
     private string Titles(ConfigMap[] manifests, bool isRestored = false) =>
         string.Join(", ", NextStepsMessage.Missing(_spec, manifests, _node.Paths, isRestored).Select(text => text.Split(':')[0]));

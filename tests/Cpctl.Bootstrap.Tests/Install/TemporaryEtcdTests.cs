@@ -18,8 +18,8 @@ public sealed class TemporaryEtcdTests
             Etcd = new EtcdSpec { Version = "3.5.30" },
         };
 
-        var pod = YamlJsonConverter.Read(
-            TemporaryEtcd.Manifest(new NodeNameAndAddress("cp1", "10.0.0.1"), spec, "registry.k8s.io/etcd:3.5.30", new NodePaths("/"))
+        var pod = Yaml.Read(
+            TemporaryEtcd.Manifest(new NodeNaming("cp1", "10.0.0.1"), spec, "registry.k8s.io/etcd:3.5.30", new NodePaths("/"))
         )!["spec"]!;
 
         Assert.Equal("RuntimeDefault", (string?)pod["securityContext"]!["seccompProfile"]!["type"]);

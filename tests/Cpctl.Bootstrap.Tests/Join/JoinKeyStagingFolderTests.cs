@@ -42,6 +42,6 @@ public sealed class JoinKeyStagingFolderTests : IDisposable
         Assert.False(staging.Exists);
     }
 
-    private static ValidatedJoinArguments Input(string name, string token) =>
-        ValidatedJoinArguments.Parse(new JoinArguments("lb:6443", token, Pin, null, null, false), new NodeNameAndAddress(name, "10.0.0.2"));
+    private static JoinInput Input(string name, string token) =>
+        JoinInput.Parse(new JoinArguments("lb:6443", token, Pin, null, null, false), new NodeNaming(name, "10.0.0.2"));
 }

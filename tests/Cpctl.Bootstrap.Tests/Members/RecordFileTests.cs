@@ -20,7 +20,7 @@ public sealed class RecordFileTests : IDisposable
     [InlineData("{\"token\":5,\"knownEpoch\":2,\"others\":[],\"begunAt\":\"2026-01-01T00:00:00Z\"}")]
     public void TryLoad_DamagedRecord_IsRefusedByName(string content)
     {
-        var file = TemporaryNode.Write(new QuorumRecoveryFiles(_node.Paths).Record, content);
+        var file = TemporaryNode.Write(new RecoveryFiles(_node.Paths).Record, content);
 
         var refusal = Assert.Throws<CpctlException>(() => SavedRecoverySettings.TryLoad(_node.Paths));
 

@@ -33,7 +33,7 @@ public sealed class SavedRecoverySettingsTests : IDisposable
     public void TryLoad_OfAReleaseBefore_KnowsWhereOthersAreAsked()
     {
         TemporaryNode.Write(
-            new QuorumRecoveryFiles(_node.Paths).Record,
+            new RecoveryFiles(_node.Paths).Record,
             """{"token":"t","knownEpoch":1,"absentAreOff":["cp2"],"others":["https://cp2:2379"],"begunAt":"2026-01-01T00:00:00+00:00"}"""
         );
 

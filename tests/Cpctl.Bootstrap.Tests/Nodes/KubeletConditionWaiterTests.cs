@@ -146,7 +146,7 @@ public sealed class KubeletConditionWaiterTests : IDisposable
     }
 
     private KubeletConditionWaiter Wait() =>
-        new(new NodeCommandDependencies(_time, _host, _node.Paths), _cri, new Polling(_time, TimeSpan.Zero), ["cpctl-agent"]);
+        new(new NodeServices(_time, _host, _node.Paths), _cri, new Polling(_time, TimeSpan.Zero), ["cpctl-agent"]);
 
     /// <summary>Runs a wait that must fail, with a kubelet that has already restarted 500 times, and returns the error.</summary>
     private Task<CpctlException> FailAsync(int restartsPerLook, string state = "active")

@@ -46,7 +46,7 @@ public sealed class KernelChecksTests : IDisposable
 
         var finding = Assert.Single(await RunAsync(NftCheck.Definition));
 
-        Assert.Equal(FindingSeverity.Error, finding.Severity);
+        Assert.Equal(Severity.Error, finding.Severity);
         Assert.EndsWith("or directory): these kernel modules are not installed: nft_fib_inet", finding.What, StringComparison.Ordinal);
         Assert.Contains(Install, finding.Remedy, StringComparison.Ordinal);
     }
@@ -61,13 +61,13 @@ public sealed class KernelChecksTests : IDisposable
     }
 
     [Theory]
-    [InlineData(true, KubeProxyMode.Iptables, FindingSeverity.Error, "xt_conntrack, xt_comment, xt_statistic")]
-    [InlineData(null, KubeProxyMode.Iptables, FindingSeverity.Warning, "xt_conntrack, xt_comment, xt_statistic")]
-    [InlineData(true, KubeProxyMode.Ipvs, FindingSeverity.Error, "xt_conntrack, xt_comment, ip_vs, ip_set")]
+    [InlineData(true, KubeProxyMode.Iptables, Severity.Error, "xt_conntrack, xt_comment, xt_statistic")]
+    [InlineData(null, KubeProxyMode.Iptables, Severity.Warning, "xt_conntrack, xt_comment, xt_statistic")]
+    [InlineData(true, KubeProxyMode.Ipvs, Severity.Error, "xt_conntrack, xt_comment, ip_vs, ip_set")]
     public async Task KubeProxy_ModulesOfItsModeAreMissing_NamesThemAndTheirPackage(
         bool? enabled,
         KubeProxyMode mode,
-        FindingSeverity level,
+        Severity level,
         string missing
     )
     {
@@ -96,7 +96,7 @@ public sealed class KernelChecksTests : IDisposable
         Assert.Null(NodeErrorExplainer.Explain(new InvalidOperationException()));
     }
 
-    private Task<IReadOnlyList<CheckFinding>> RunAsync(PreflightCheck check, KubeProxySpec? proxy = null) =>
+    private Task<IReadOnlyList<Finding>> RunAsync(PreflightCheck check, KubeProxySpec? proxy = null) =>
         check.RunAsync(
             new PreflightInput
             {

@@ -47,7 +47,7 @@ public sealed class OrdinaryMachineTests : IDisposable
         var finding = Assert.Single(await RunAsync());
         Assert.Equal(check, finding.Check);
         Assert.Contains(remedy, finding.Remedy, StringComparison.Ordinal);
-        Assert.True(finding.Severity >= PreflightCheckCatalog.All.Single(known => known.Name == check).Worst);
+        Assert.True(finding.Severity >= PreflightCatalog.All.Single(known => known.Name == check).Worst);
     }
 
     [Theory]
@@ -95,7 +95,7 @@ public sealed class OrdinaryMachineTests : IDisposable
         TemporaryNode.Write(_node.Paths.At("proc/sys/kernel/panic"), "0\n");
         Assert.Empty(await RunAsync());
         var finding = Assert.Single(await RunAsync(Subject("""{"protectKernelDefaults": true}""")));
-        Assert.Equal(FindingSeverity.Error, finding.Severity);
+        Assert.Equal(Severity.Error, finding.Severity);
         Assert.Contains("kernel.panic = 10", finding.Remedy, StringComparison.Ordinal);
     }
 
@@ -276,7 +276,7 @@ public sealed class OrdinaryMachineTests : IDisposable
         TemporaryNode.Write(_node.Paths.AdminKubeconfig);
         var findings = await RunAsync(Subject("{}") with { Ignored = ["nft", "leftovers"] });
         Assert.Equal(
-            [("leftovers", FindingSeverity.Harm, false), ("nft", FindingSeverity.Warning, true)],
+            [("leftovers", Severity.Harm, false), ("nft", Severity.Warning, true)],
             findings.Select(finding => (finding.Check, finding.Severity, finding.IsIgnored))
         );
         Assert.Equal(ExitCode.Refused, new PreflightReport(findings).Code);
@@ -296,7 +296,7 @@ public sealed class OrdinaryMachineTests : IDisposable
             },
         };
 
-    private async Task<IReadOnlyList<CheckFinding>> RunAsync(PreflightInput? subject = null) =>
+    private async Task<IReadOnlyList<Finding>> RunAsync(PreflightInput? subject = null) =>
         (
             await PreflightRunner
                 .Standard(_host, _cri, new FakeTimeProvider(BuildInfo.BuiltAt))

@@ -33,7 +33,7 @@ public sealed class PreflightRunnerTests : IDisposable
     public async Task Run_HealthyMachine_FindsNothing() => Assert.Empty((await RunAsync()).Findings);
 
     [Fact]
-    public async Task Run_NotRoot_SaysSudo() => await ExpectAsync(FindingSeverity.Error, "root", "sudo", act: () => _host.IsRoot = false);
+    public async Task Run_NotRoot_SaysSudo() => await ExpectAsync(Severity.Error, "root", "sudo", act: () => _host.IsRoot = false);
 
     [Theory]
     [InlineData(6443)]
@@ -51,41 +51,39 @@ public sealed class PreflightRunnerTests : IDisposable
     [InlineData(10291)]
     [InlineData(10292)]
     public async Task Run_PortTaken_NamesPortAndOwner(int port) =>
-        await ExpectAsync(FindingSeverity.Error, $"port {port}", "nginx (pid 7)", act: () =>
+        await ExpectAsync(Severity.Error, $"port {port}", "nginx (pid 7)", act: () =>
             _host.Listening.Add(new ListeningPort(port, "nginx (pid 7)"))
         );
 
     [Fact]
     public async Task Run_PortTakenByUnknown_StillSaysSo() =>
-        await ExpectAsync(FindingSeverity.Error, "an unknown process", "Stop", act: () =>
-            _host.Listening.Add(new ListeningPort(6443, null))
-        );
+        await ExpectAsync(Severity.Error, "an unknown process", "Stop", act: () => _host.Listening.Add(new ListeningPort(6443, null)));
 
     [Fact]
     public async Task Run_NoContainerdSocket_SaysHowToInstall() =>
-        await ExpectAsync(FindingSeverity.Error, "containerd is not available", "Install and start containerd", act: () =>
+        await ExpectAsync(Severity.Error, "containerd is not available", "Install and start containerd", act: () =>
             File.Delete(_node.Paths.RuntimeSocket)
         );
 
     [Fact]
     public async Task Run_RuntimeDoesNotAnswer_QuotesIt() =>
-        await ExpectAsync(FindingSeverity.Error, "unknown service", "disabled_plugins", act: () =>
+        await ExpectAsync(Severity.Error, "unknown service", "disabled_plugins", act: () =>
             _cri.Fault = new CriException("unknown service", false)
         );
 
     [Fact]
     public async Task Run_RuntimeThatCanStartNoPod_SaysWhatItLacks() =>
-        await ExpectAsync(FindingSeverity.Error, "no runtime_type for runc", "io.containerd.runc.v2", act: () =>
+        await ExpectAsync(Severity.Error, "no runtime_type for runc", "io.containerd.runc.v2", act: () =>
             _cri.Settings = new ReportedRuntimeConfig { RuntimeWithoutType = "runc" }
         );
 
     [Fact]
     public async Task Run_NoKubelet_SaysWhichVersion() =>
-        await ExpectAsync(FindingSeverity.Error, "kubelet is not installed", "v1.20.2", act: () => _host.Programs.Remove("kubelet"));
+        await ExpectAsync(Severity.Error, "kubelet is not installed", "v1.20.2", act: () => _host.Programs.Remove("kubelet"));
 
     [Fact]
     public async Task Run_KubeletNewerThanCluster_IsAProblem() =>
-        await ExpectAsync(FindingSeverity.Error, "newer", "v1.21.0", act: () => _host.KubeletAnswer = "Kubernetes v1.21.0");
+        await ExpectAsync(Severity.Error, "newer", "v1.21.0", act: () => _host.KubeletAnswer = "Kubernetes v1.21.0");
 
     [Fact]
     public async Task Run_KubeletOfLaterPatch_IsFine()
@@ -96,7 +94,7 @@ public sealed class PreflightRunnerTests : IDisposable
 
     [Fact]
     public async Task Run_ForeignKubelet_NamesItsConfiguration() =>
-        await ExpectAsync(FindingSeverity.Error, "/etc/other.yaml", "disable", act: () =>
+        await ExpectAsync(Severity.Error, "/etc/other.yaml", "disable", act: () =>
             _host.Processes.Add(new RunningProcess(9, ["kubelet", "--config", "/etc/other.yaml"]))
         );
 
@@ -116,7 +114,7 @@ public sealed class PreflightRunnerTests : IDisposable
         TemporaryNode.Write(_node.Paths.At("/srv/theirs.conf"));
         _host.Processes.Add(new RunningProcess(9, ["kubelet", $"--{flag}=/srv/theirs.conf"], "kubelet.service"));
         var finding = Assert.Single((await RunAsync()).Findings);
-        Assert.Equal(FindingSeverity.Harm, finding.Severity);
+        Assert.Equal(Severity.Harm, finding.Severity);
         Assert.Contains("another cluster, that of /srv/theirs.conf", finding.What, StringComparison.Ordinal);
     }
 
@@ -126,7 +124,7 @@ public sealed class PreflightRunnerTests : IDisposable
         _cri.Pods.Add("web-cp1");
         _host.Processes.Add(new RunningProcess(9, ["kubelet", "--pod-manifest-path=/srv/pods"], "kubelet.service"));
         var finding = Assert.Single((await RunAsync()).Findings);
-        Assert.Equal(FindingSeverity.Harm, finding.Severity);
+        Assert.Equal(Severity.Harm, finding.Severity);
         Assert.Contains("pods of its own: web-cp1", finding.What, StringComparison.Ordinal);
     }
 
@@ -139,17 +137,17 @@ public sealed class PreflightRunnerTests : IDisposable
 
     [Fact]
     public async Task Run_NoNft_SaysHowToInstall() =>
-        await ExpectAsync(FindingSeverity.Error, "nft", "nftables", act: () => _host.Programs.Remove("nft"));
+        await ExpectAsync(Severity.Error, "nft", "nftables", act: () => _host.Programs.Remove("nft"));
 
     [Fact]
     public async Task Run_EtcdDataPresent_IsHarm() =>
-        await ExpectAsync(FindingSeverity.Harm, "not empty", "reset", act: () =>
+        await ExpectAsync(Severity.Harm, "not empty", "reset", act: () =>
             TemporaryNode.Write(Path.Combine(_node.Paths.EtcdDataDirectory, "member", "wal"))
         );
 
     [Fact]
     public async Task Run_ManifestsOfAnotherInstallation_IsHarm() =>
-        await ExpectAsync(FindingSeverity.Harm, "another installation", "kubeadm reset", act: () =>
+        await ExpectAsync(Severity.Harm, "another installation", "kubeadm reset", act: () =>
             TemporaryNode.Write(_node.Paths.Manifest("kube-apiserver"))
         );
 
@@ -170,7 +168,7 @@ public sealed class PreflightRunnerTests : IDisposable
 
     [Fact]
     public async Task Run_Containerd2LacksItsSandboxImage_NamesIt() =>
-        await ExpectAsync(FindingSeverity.Warning, "registry.k8s.io/pause:3.10", "cpctl images load", act: () =>
+        await ExpectAsync(Severity.Warning, "registry.k8s.io/pause:3.10", "cpctl images load", act: () =>
         {
             _host.Programs.Add("containerd");
             _host.Answers["config"] = ContainerdOutput.Dump("/run/containerd/containerd.sock", "registry.k8s.io/pause:3.10");
@@ -178,11 +176,11 @@ public sealed class PreflightRunnerTests : IDisposable
 
     [Fact]
     public async Task Run_KubeconfigOfAnotherInstallation_IsHarm() =>
-        await ExpectAsync(FindingSeverity.Harm, "admin.conf", "kubeadm reset", act: () => TemporaryNode.Write(_node.Paths.AdminKubeconfig));
+        await ExpectAsync(Severity.Harm, "admin.conf", "kubeadm reset", act: () => TemporaryNode.Write(_node.Paths.AdminKubeconfig));
 
     [Fact]
     public async Task Run_NodeOfAnotherCluster_IsHarm() =>
-        await ExpectAsync(FindingSeverity.Harm, "is already node old", "cpctl reset", act: () =>
+        await ExpectAsync(Severity.Harm, "is already node old", "cpctl reset", act: () =>
             new NodeIdentity("old", "10.0.0.9", NodeRole.ControlPlane, Guid.NewGuid(), "10.0.0.9:6443").Save(_node.Paths)
         );
 
@@ -203,15 +201,14 @@ public sealed class PreflightRunnerTests : IDisposable
 
     [Fact]
     public async Task Run_NoDiskSpace_SaysHowMuchIsNeeded() =>
-        await ExpectAsync(FindingSeverity.Error, "100 MiB free", "2048 MiB", act: () => _host.Free = 100 << 20);
+        await ExpectAsync(Severity.Error, "100 MiB free", "2048 MiB", act: () => _host.Free = 100 << 20);
 
     [Fact]
     public async Task Run_SlowDisk_OnlyWarns() =>
-        await ExpectAsync(FindingSeverity.Warning, "fsync", "SSD", act: () => _host.Fsync = TimeSpan.FromMilliseconds(40));
+        await ExpectAsync(Severity.Warning, "fsync", "SSD", act: () => _host.Fsync = TimeSpan.FromMilliseconds(40));
 
     [Fact]
-    public async Task Run_SwapOn_IsAProblem() =>
-        await ExpectAsync(FindingSeverity.Error, "swap", "failSwapOn", act: () => _host.HasSwap = true);
+    public async Task Run_SwapOn_IsAProblem() => await ExpectAsync(Severity.Error, "swap", "failSwapOn", act: () => _host.HasSwap = true);
 
     [Fact]
     public async Task Run_SwapOnAndKubeletTolerates_IsFine()
@@ -222,13 +219,13 @@ public sealed class PreflightRunnerTests : IDisposable
 
     [Fact]
     public async Task Run_MissingCgroups_OnlyWarns() =>
-        await ExpectAsync(FindingSeverity.Warning, "memory", "cgroup", act: () =>
+        await ExpectAsync(Severity.Warning, "memory", "cgroup", act: () =>
             _host.CgroupControllers = new HashSet<string> { "cpu", "cpuset", "pids" }
         );
 
     [Fact]
     public async Task Run_ImageMissing_OnlyWarns() =>
-        await ExpectAsync(FindingSeverity.Warning, "etcd:1", "cpctl images load", act: _cri.Images.Clear);
+        await ExpectAsync(Severity.Warning, "etcd:1", "cpctl images load", act: _cri.Images.Clear);
 
     [Theory]
     [InlineData(null, true, true)]
@@ -253,14 +250,10 @@ public sealed class PreflightRunnerTests : IDisposable
         var cancellationToken = TestContext.Current.CancellationToken;
         _cri.Fault = new CriException("ListImages: it took too long", isUnreachable: false);
         var given = new ControlPlane { Spec = WithImage(null) };
-        var completed = await new NewClusterDefaults(_cri).CompleteAsync(
-            given,
-            new NodeNameAndAddress("cp1", "10.0.0.1"),
-            cancellationToken
-        );
+        var completed = await new NewClusterDefaults(_cri).CompleteAsync(given, new NodeNaming("cp1", "10.0.0.1"), cancellationToken);
         _cri.Fault = null;
         Assert.True(completed.Spec.KubeProxy.Enabled);
-        var request = new BootstrapRequestResolver.ResolvedBootstrapRequest(
+        var request = new BootstrapRequestResolver.BootstrapInput(
             new SavedBootstrapSettings("cp1", "10.0.0.1", given, completed),
             IsResumed: false,
             AlreadyDone: null
@@ -299,9 +292,9 @@ public sealed class PreflightRunnerTests : IDisposable
     }
 
     [Theory]
-    [InlineData("", FindingSeverity.Error)]
-    [InlineData("kms-plugin", FindingSeverity.Warning)]
-    public async Task Run_TheKmsPluginOfTheClusterIsSilent_NamesItsSocket(string ignored, FindingSeverity expected)
+    [InlineData("", Severity.Error)]
+    [InlineData("kms-plugin", Severity.Warning)]
+    public async Task Run_TheKmsPluginOfTheClusterIsSilent_NamesItsSocket(string ignored, Severity expected)
     {
         var endpoint = $"unix://{_node.Paths.At("run/kms/plugin.sock")}";
 
@@ -348,7 +341,7 @@ public sealed class PreflightRunnerTests : IDisposable
     private Task<PreflightReport> RunAsync(PreflightInput? subject = null, TimeProvider? time = null) =>
         PreflightRunner.Standard(_host, _cri, time ?? _time).RunAsync(subject ?? Subject(), TestContext.Current.CancellationToken);
 
-    private async Task ExpectAsync(FindingSeverity level, string what, string remedy, Action act)
+    private async Task ExpectAsync(Severity level, string what, string remedy, Action act)
     {
         act();
         var findings = (await RunAsync()).Findings;

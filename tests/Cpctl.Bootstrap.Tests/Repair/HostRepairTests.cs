@@ -46,9 +46,7 @@ public sealed class HostRepairTests : IDisposable
         await RepairAsync();
 
         // A kubelet.service that is not empty and not cpctl's counts as the machine's own.
-        var files = KubeletSystemdUnits
-            .Present(Paths)
-            .Where(file => damage != "garbage" || Path.GetFileName(file) != KubeletSystemdUnits.Kubelet);
+        var files = KubeletUnits.Present(Paths).Where(file => damage != "garbage" || Path.GetFileName(file) != KubeletUnits.Kubelet);
         foreach (var file in files.Append(Paths.KubeletGuardFile))
         {
             var before = Read(file);
@@ -73,7 +71,7 @@ public sealed class HostRepairTests : IDisposable
         TemporaryNode.Write(Paths.AgentStateFile, "");
         using var agent = other == "agent" ? FileLock.TryAcquire(Paths.AgentLock) : null;
         using var command = other == "command" ? NodeOperationLock.Take(Paths) : null;
-        var recovery = new QuorumRecoveryFiles(Paths);
+        var recovery = new RecoveryFiles(Paths);
         var marker = other switch
         {
             "recovery" => recovery.Record,
@@ -114,7 +112,7 @@ public sealed class HostRepairTests : IDisposable
 
     private Task<IReadOnlyList<string>> RepairAsync() =>
         new HostRepair(
-            new NodeCommandDependencies(TimeProvider.System, _host, Paths),
+            new NodeServices(TimeProvider.System, _host, Paths),
             new KubeletServiceControl(_host, Paths) { Systemctl = (arguments, _) => Task.FromResult(Systemctl(arguments)) },
             _ => { }
         ).RunAsync(TestContext.Current.CancellationToken);
@@ -122,11 +120,11 @@ public sealed class HostRepairTests : IDisposable
     private ProgramRunResult Systemctl(IReadOnlyList<string> arguments)
     {
         _commands.Add(arguments[0]);
-        var wants = Directory.CreateDirectory(KubeletSystemdUnits.FileOf(Paths, "multi-user.target.wants")).FullName;
+        var wants = Directory.CreateDirectory(KubeletUnits.FileOf(Paths, "multi-user.target.wants")).FullName;
         foreach (var unit in arguments.Skip(1))
         {
             if (arguments[0] == "enable")
-                File.CreateSymbolicLink(Path.Combine(wants, unit), KubeletSystemdUnits.FileOf(Paths, unit));
+                File.CreateSymbolicLink(Path.Combine(wants, unit), KubeletUnits.FileOf(Paths, unit));
             else if (arguments[0] == "start")
                 _active.Add(unit);
         }

@@ -10,7 +10,7 @@ namespace Cpctl.Bootstrap.Tests.Reset;
 public sealed class CaKeyHolderFinderTests
 {
     private static readonly DateTimeOffset Now = new(2030, 1, 1, 0, 0, 0, TimeSpan.Zero);
-    private static readonly ClusterKeySet Own = AtGeneration(3);
+    private static readonly SignerSet Own = AtGeneration(3);
 
     [Theory]
     [InlineData(3, 10, true, true, false, "cp1")]
@@ -80,10 +80,10 @@ public sealed class CaKeyHolderFinderTests
             },
         };
 
-    private static ClusterKeySet AtGeneration(long generation)
+    private static SignerSet AtGeneration(long generation)
     {
-        var json = JsonNode.Parse(ClusterKeySet.Create(new PkiSettings { Endpoint = "lb:6443" }, TimeProvider.System).ToJson())!;
+        var json = JsonNode.Parse(SignerSet.Create(new PkiSettings { Endpoint = "lb:6443" }, TimeProvider.System).ToJson())!;
         json["generation"] = generation;
-        return ClusterKeySet.FromJson(Encoding.UTF8.GetBytes(json.ToJsonString()));
+        return SignerSet.FromJson(Encoding.UTF8.GetBytes(json.ToJsonString()));
     }
 }

@@ -60,7 +60,7 @@ public sealed class TextRedactorTests
     public void Apply_SecretsOfTheNode_AreFoundWhereverTheyAre()
     {
         using var node = new TemporaryNode();
-        var signers = ClusterKeySet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System);
+        var signers = SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System);
         signers.Save(node.Paths);
         TemporaryNode.Write(Path.Combine(node.Paths.PkiDirectory, "etcd/server.key"), Key);
         var secrets = NodeSecretsToRedact.Of(node.Paths);

@@ -11,7 +11,7 @@ public sealed class RemoteFailureTests
     public void Failure_AnErrorOfTheHostsCpctl_KeepsItsPartsAndExitCode()
     {
         using var printed = new StringWriter();
-        CliErrorWriter.Write(new SanitizingTerminalWriter(printed), new CpctlException(ExitCode.Refused, "what", "one\ntwo", "remedy"));
+        CliErrorWriter.Write(new TerminalWriter(printed), new CpctlException(ExitCode.Refused, "what", "one\ntwo", "remedy"));
 
         var failure = new RemoteScriptResult(3, "", $"[  0.1s] preflight: started\n{printed}").Failure("join");
 

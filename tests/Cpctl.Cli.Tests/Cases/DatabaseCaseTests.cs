@@ -93,11 +93,11 @@ public sealed class DatabaseCaseTests : IDisposable
     {
         Directory.CreateDirectory(Path.GetDirectoryName(_node.Paths.EtcdDataDirectory)!);
         var member = new RestoredMember("cp1", "https://10.0.0.1:2380", "token");
-        return RestoredDataDirectoryBuilder.Build(
+        return RestoredDirBuilder.Build(
             source,
             _node.Paths.EtcdDataDirectory,
             member,
-            new RevisionBumpOptions(RestoredDataDirectoryBuilder.Bump),
+            new RevisionBump(RestoredDirBuilder.Bump),
             (_, _) => RestoreKeyAction.Keep,
             TestContext.Current.CancellationToken
         );

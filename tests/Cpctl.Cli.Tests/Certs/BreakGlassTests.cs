@@ -13,7 +13,7 @@ namespace Cpctl.Cli.Tests.Certs;
 public sealed class BreakGlassTests : IDisposable
 {
     private readonly TemporaryNode _node = new();
-    private readonly ClusterKeySet _signers = ClusterKeySet.Create(new PkiSettings { Endpoint = "127.0.0.1:1" }, TimeProvider.System);
+    private readonly SignerSet _signers = SignerSet.Create(new PkiSettings { Endpoint = "127.0.0.1:1" }, TimeProvider.System);
 
     public BreakGlassTests()
     {
@@ -60,7 +60,7 @@ public sealed class BreakGlassTests : IDisposable
 
         Assert.Contains(
             "https://10.0.0.1:6443",
-            (string?)YamlJsonConverter.ReadAll(run.Output)[0]!["clusters"]![0]!["cluster"]!["server"],
+            (string?)Yaml.ReadAll(run.Output)[0]!["clusters"]![0]!["cluster"]!["server"],
             StringComparison.Ordinal
         );
     }
@@ -112,9 +112,7 @@ public sealed class BreakGlassTests : IDisposable
     private static X509Certificate2 CertificateIn(string kubeconfig) =>
         X509Certificate2.CreateFromPem(
             Encoding.UTF8.GetString(
-                Convert.FromBase64String(
-                    (string)YamlJsonConverter.ReadAll(kubeconfig)[0]!["users"]![0]!["user"]!["client-certificate-data"]!
-                )
+                Convert.FromBase64String((string)Yaml.ReadAll(kubeconfig)[0]!["users"]![0]!["user"]!["client-certificate-data"]!)
             )
         );
 }

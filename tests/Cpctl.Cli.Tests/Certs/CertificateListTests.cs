@@ -14,7 +14,7 @@ public sealed class CertificateListTests
     [Fact]
     public void Of_NodesThatReport_OrdersThemAndJudgesEach()
     {
-        var list = CertificateList.Of(StatusReportSource.Api, [Node("cp2", 400), Node("cp1", 100, 5, 0)], Now);
+        var list = CertificateList.Of(StatusSource.Api, [Node("cp2", 400), Node("cp1", 100, 5, 0)], Now);
 
         Assert.Equal(
             [
@@ -33,7 +33,7 @@ public sealed class CertificateListTests
     public void Of_ANodeWithoutReport_IsNamed()
     {
         var list = CertificateList.Of(
-            StatusReportSource.Api,
+            StatusSource.Api,
             [Node("cp1", 100), new ControlPlaneNode { Metadata = new ObjectMeta { Name = "cp2" } }],
             Now
         );
@@ -47,9 +47,9 @@ public sealed class CertificateListTests
         var node = Node("cp1", 100);
         node.Status!.Certificates[0].Names = ["10.0.0.11", "cp1", "kubernetes", "lb"];
         using var output = new StringWriter();
-        using var terminal = new SanitizingTerminalWriter(output);
+        using var terminal = new TerminalWriter(output);
 
-        CertificateTableWriter.Write(terminal, CertificateList.Of(StatusReportSource.Agent, [node], Now));
+        CertificateTableWriter.Write(terminal, CertificateList.Of(StatusSource.Agent, [node], Now));
 
         Assert.Contains("source: this node's agent", output.ToString(), StringComparison.Ordinal);
         Assert.Matches("cp1 +c0 +- +10.0.0.11,cp1 \\+2 +- +2030-04-11 00:00Z +100d +agent +Valid", output.ToString());

@@ -115,8 +115,8 @@ public sealed class ConfigCommandTests : IDisposable
         var run = await RunAsync("print", Write(Head), "--node-ip", "10.0.0.7");
 
         Assert.Equal(0, run.ExitCode);
-        Assert.Equal("cpctl.dev/v1beta1", (string?)YamlJsonConverter.Read(run.Output)!["apiVersion"]);
-        var spec = YamlJsonConverter.Read(run.Output)!["spec"]!;
+        Assert.Equal("cpctl.dev/v1beta1", (string?)Yaml.Read(run.Output)!["apiVersion"]);
+        var spec = Yaml.Read(run.Output)!["spec"]!;
         Assert.Equal(
             ("10.0.0.7:6443", "10.244.0.0/16"),
             ((string?)spec["controlPlaneEndpoint"], (string?)spec["networking"]!["podSubnet"])

@@ -140,5 +140,5 @@ public sealed class ConfigInitTests : IDisposable
 
     private Task<CommandRun> RunAsync(params string[] arguments) => CommandRun.OfAsync(_node, _host, ["config", "init", .. arguments]);
 
-    private async Task<ControlPlaneSpec> ReadAsync() => (await ClusterConfigFileLoader.ReadNewClusterAsync(Config, Cancel)).Spec;
+    private async Task<ControlPlaneSpec> ReadAsync() => (await ConfigFile.ReadNewClusterAsync(Config, Cancel)).Spec;
 }

@@ -56,10 +56,7 @@ public sealed class DoctorCommandTests : IDisposable
         Assert.Equal((1, ""), (run.ExitCode, run.Error));
         Assert.All(findings, one => Assert.Equal(["severity", "check", "message", "remedy"], one!.AsObject().Select(field => field.Key)));
         Assert.Contains(findings, one => ((string?)one!["severity"], (string?)one["check"]) is ("critical", "api"));
-        Assert.Equal(
-            ["address", "certificates", "manifests"],
-            DoctorCheckCatalog.All.Except(findings.Select(one => (string)one!["check"]!))
-        );
+        Assert.Equal(["address", "certificates", "manifests"], DoctorChecks.All.Except(findings.Select(one => (string)one!["check"]!)));
         Assert.Equal(before, Files());
     }
 
@@ -69,7 +66,7 @@ public sealed class DoctorCommandTests : IDisposable
         await using var api = new DamagedApi(path => (200, Encoding.UTF8.GetBytes(Answer(path))));
         _files.WriteKubeconfig("admin", server: api.Address);
 
-        var report = YamlJsonConverter.Read((await RunAsync("-o", "yaml")).Output)!;
+        var report = Yaml.Read((await RunAsync("-o", "yaml")).Output)!;
 
         var messages = report["findings"]!.AsArray().Select(one => (string?)one!["message"]).ToList();
         Assert.Equal(("cp1", "kubeadm"), ((string?)report["node"], (string?)report["installer"]));

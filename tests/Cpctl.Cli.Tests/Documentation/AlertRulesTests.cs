@@ -69,7 +69,7 @@ public sealed partial class AlertRulesTests
         var jobs = Job()
             .Matches(Repository.Read(Configuration))
             .Select(job => (job.Groups["path"].Success ? job.Groups["path"].Value : "/metrics", job.Groups["name"].Value));
-        var monitor = YamlJsonConverter.ReadAll(Repository.Read(Objects)).Single(one => (string?)one["kind"] == "ServiceMonitor");
+        var monitor = Yaml.ReadAll(Repository.Read(Objects)).Single(one => (string?)one["kind"] == "ServiceMonitor");
         var endpoints = monitor["spec"]!["endpoints"]!
             .AsArray()
             .Select(endpoint => ((string)endpoint!["path"]!, (string)endpoint["relabelings"]![0]!["replacement"]!))
@@ -109,7 +109,7 @@ public sealed partial class AlertRulesTests
     }
 
     private static JsonNode?[] ReadRules() =>
-        [.. YamlJsonConverter.Read(Repository.Read(Rules))!["groups"]!.AsArray().SelectMany(group => group!["rules"]!.AsArray())];
+        [.. Yaml.Read(Repository.Read(Rules))!["groups"]!.AsArray().SelectMany(group => group!["rules"]!.AsArray())];
 
     private static async Task<string> PromtoolAsync(params string[] arguments)
     {

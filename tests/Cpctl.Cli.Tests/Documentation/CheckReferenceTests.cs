@@ -14,7 +14,7 @@ public sealed class CheckReferenceTests
         AssertTable(
             "docs/preflight.md",
             "| check | passes when | otherwise | `--fix` |\n|---|---|---|---|",
-            PreflightCheckCatalog.All.Select(Row)
+            PreflightCatalog.All.Select(Row)
         );
 
     [Fact]
@@ -22,7 +22,7 @@ public sealed class CheckReferenceTests
         AssertTable(
             "docs/adopt.md",
             "| check | finds |\n|---|---|",
-            DoctorCheckCatalog.Definitions.Select(check => $"| `{check.Name}` | {check.Description} |\n")
+            DoctorChecks.Definitions.Select(check => $"| `{check.Name}` | {check.Description} |\n")
         );
 
     private static void AssertTable(string page, string header, IEnumerable<string> rows)
@@ -49,7 +49,7 @@ public sealed class CheckReferenceTests
         $"| `{check.Name}` | {check.Description} | {Level(check)} | {check.Fix} |\n".Replace("|  |", "| |", StringComparison.Ordinal);
 
     private static string Level(PreflightCheck check) =>
-        check.Worst == FindingSeverity.Warning ? "warning"
+        check.Worst == Severity.Warning ? "warning"
         : check.CanBeIgnored ? "error"
         : "error, always";
 }

@@ -62,7 +62,7 @@ public sealed partial class ConditionReferenceTests
     [Fact]
     public void Gate_Rules_AreThoseOfTheCode() =>
         Assert.Equal(
-            Enum.GetNames<DisruptionDenialReason>().Except([nameof(DisruptionDenialReason.None)]).ToHashSet(StringComparer.Ordinal),
+            Enum.GetNames<DisruptionBlocker>().Except([nameof(DisruptionBlocker.None)]).ToHashSet(StringComparer.Ordinal),
             Reasons(Repository.Read("docs/rollouts.md"))
         );
 

@@ -105,7 +105,7 @@ public sealed class LegacyOperatorCheckTests : IDisposable
     [Fact]
     public Task RotationToAProvidedAuthority_IsRefused()
     {
-        var rotation = new RotationRequester(_api, RotationTargetNames.Etcd, ClusterKeySet.TryLoad(_release.Paths)!.FrontProxy.Active);
+        var rotation = new RotationRequester(_api, RotationName.Etcd, SignerSet.TryLoad(_release.Paths)!.FrontProxy.Active);
         return AssertRefusedAsync(() => rotation.CheckAsync(ControlPlane, Cancellation));
     }
 

@@ -83,7 +83,7 @@ public sealed class ReleasedCommandTests
     {
         var info = new EtcdMemberListEntry(1, "cp1", ["https://cp1:2380"], ["https://cp1:2379"], IsLearner: false);
         var status = new MemberStatus(2, 1, "3.5.30", 4096, 4096, 1, 1, 1, 1, IsLearner: false, 1, []);
-        var view = new EtcdClusterView
+        var view = new ClusterView
         {
             ClusterId = 2,
             IsLinearizable = true,

@@ -42,7 +42,7 @@ public sealed class ReleasedDataTests
         var api = new FakeKubernetes();
         foreach (var secret in release.List(ResourceTypes.Secrets, WellKnownNames.SystemNamespace))
             api.Put(ResourceTypes.Secrets, secret);
-        var own = ClusterKeySet.TryLoad(release.Paths)!;
+        var own = SignerSet.TryLoad(release.Paths)!;
         using var key = SealingKey.LoadOrCreate(release.Paths);
 
         var opened = await new SignersSecretStore(api).TryOpenAsync("cp1", key, own, TestContext.Current.CancellationToken);
@@ -95,7 +95,7 @@ public sealed class ReleasedDataTests
         var stored = JsonNode.Parse(bytes)!;
 
         Assert.Equal(format, (int)stored["version"]!);
-        ReleaseFixture.AssertWhole(stored, JsonNode.Parse(ClusterKeySet.FromJson(bytes).ToJson()));
+        ReleaseFixture.AssertWhole(stored, JsonNode.Parse(SignerSet.FromJson(bytes).ToJson()));
     }
 
     /// <returns>The number of objects.</returns>

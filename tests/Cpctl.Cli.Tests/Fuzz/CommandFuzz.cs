@@ -130,9 +130,9 @@ internal sealed class CommandFuzz : IAsyncDisposable
     private byte[] Configuration()
     {
         var seed = Pick(_configurations);
-        return _random.Next(2) == 0 || YamlJsonConverter.ReadAll(Encoding.UTF8.GetString(seed)) is not [var root]
+        return _random.Next(2) == 0 || Yaml.ReadAll(Encoding.UTF8.GetString(seed)) is not [var root]
             ? ByteDamage.Of(_random, seed)
-            : Encoding.UTF8.GetBytes(YamlJsonConverter.Write(FieldDamage.Of(_random, root)));
+            : Encoding.UTF8.GetBytes(Yaml.Write(FieldDamage.Of(_random, root)));
     }
 
     private byte[] Kubeconfig() =>

@@ -29,7 +29,7 @@ internal sealed class CommandReaders : IDisposable
     public IReadOnlyList<FuzzedReader> All()
     {
         var (controlPlane, nodes) = (ApiAnswers.For("/controlplanes/").ToJsonString(), ApiAnswers.For("/controlplanenodes").ToJsonString());
-        var files = new QuorumRecoveryFiles(_node.Paths);
+        var files = new RecoveryFiles(_node.Paths);
         return
         [
             new(
@@ -111,10 +111,10 @@ internal sealed class CommandReaders : IDisposable
 
     private static string Text(byte[] input) => Encoding.UTF8.GetString(input);
 
-    private static ValidatedJoinArguments Join(string endpoint) =>
-        ValidatedJoinArguments.Parse(
+    private static JoinInput Join(string endpoint) =>
+        JoinInput.Parse(
             new JoinArguments(endpoint, "abcdef.0123456789abcdef", $"sha256:{new string('a', 64)}", null, null, IsWorker: false),
-            new NodeNameAndAddress("cp4", "10.0.0.4")
+            new NodeNaming("cp4", "10.0.0.4")
         );
 
     private static void Write(string file, byte[] content)
@@ -141,6 +141,6 @@ internal sealed class CommandReaders : IDisposable
     {
         _ = StatusReportBuilder.OfCluster(controlPlane, nodes, Now);
         _ = RolloutReportBuilder.Of(controlPlane, nodes, Now);
-        _ = CertificateList.Of(StatusReportSource.Api, nodes, Now);
+        _ = CertificateList.Of(StatusSource.Api, nodes, Now);
     }
 }

@@ -65,8 +65,8 @@ public sealed class JoinTokenReaderTests : IDisposable
     {
         var console = new CliConsole(
             new StringReader(input),
-            new SanitizingTerminalWriter(TextWriter.Null),
-            new SanitizingTerminalWriter(TextWriter.Null),
+            new TerminalWriter(TextWriter.Null),
+            new TerminalWriter(TextWriter.Null),
             InIsTerminal: false,
             OutIsTerminal: false,
             ErrorIsTerminal: false

@@ -24,12 +24,12 @@ public sealed class LeaderSigningKeyGuardTests : IDisposable
     [Fact]
     public void Current_FileRewrittenWithItsOldTime_IsReadAgain()
     {
-        var (own, settings) = (new LocalClusterKeySetCache(_node.Paths), new PkiSettings { Endpoint = "lb:6443" });
-        ClusterKeySet.Create(settings, TimeProvider.System).Save(_node.Paths);
+        var (own, settings) = (new LocalSignerSetCache(_node.Paths), new PkiSettings { Endpoint = "lb:6443" });
+        SignerSet.Create(settings, TimeProvider.System).Save(_node.Paths);
         var written = File.GetLastWriteTimeUtc(_node.Paths.SignersFile);
         Assert.Same(own.Current(), own.Current());
 
-        var next = ClusterKeySet.Create(settings, TimeProvider.System);
+        var next = SignerSet.Create(settings, TimeProvider.System);
         next.Save(_node.Paths);
         File.SetLastWriteTimeUtc(_node.Paths.SignersFile, written);
 
@@ -42,10 +42,10 @@ public sealed class LeaderSigningKeyGuardTests : IDisposable
     [InlineData("{ torn", false)]
     public async Task WhileThere_TheSignersAreLostAndRestored_GivesTheLeaseUpMeanwhileAndSaysWhy(string? content, bool returnsWhenCancelled)
     {
-        var signers = ClusterKeySet.Create(new PkiSettings { Endpoint = "lb:6443" }, TimeProvider.System);
+        var signers = SignerSet.Create(new PkiSettings { Endpoint = "lb:6443" }, TimeProvider.System);
         signers.Save(_node.Paths);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        var running = new LeaderSigningKeyGuard(new LocalClusterKeySetCache(_node.Paths), _operatorState, _time).RunWhileUsableAsync(
+        var running = new LeaderSigningKeyGuard(new LocalSignerSetCache(_node.Paths), _operatorState, _time).RunWhileUsableAsync(
             token => CompeteAsync(returnsWhenCancelled && _began == 0, token),
             stop.Token
         );

@@ -63,7 +63,7 @@ public sealed class UpgradeBackupTests : IDisruptionGateStore
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    private bool IsHeld => _progress.Step is RolloutStep.RevisionRolloutWaiting { Backup: not null };
+    private bool IsHeld => _progress.Step is RolloutStep.Wait { Backup: not null };
 
     private string Backups =>
         string.Join(
@@ -164,8 +164,8 @@ public sealed class UpgradeBackupTests : IDisruptionGateStore
     Task<bool> IDisruptionGateStore.SwapAsync(byte[] record, long revision, CancellationToken cancellationToken) =>
         throw new IOException("this cluster has no etcd");
 
-    Task<EtcdClusterView> IDisruptionGateStore.ObserveAsync(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken) =>
-        Task.FromResult(EtcdClusterView.Unknown("this cluster has no etcd"));
+    Task<ClusterView> IDisruptionGateStore.ObserveAsync(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken) =>
+        Task.FromResult(ClusterView.Unknown("this cluster has no etcd"));
 
     private static void Upgrade(ControlPlane cluster, string what)
     {
@@ -254,7 +254,7 @@ public sealed class UpgradeBackupTests : IDisruptionGateStore
     private async Task ReconcileAsync()
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
-        var caches = _caches = new ClusterCaches(_api, new NodeClockOffsetTracker(_time), () => null, _time, NullLoggerFactory.Instance);
+        var caches = _caches = new ClusterCaches(_api, new NodeClocks(_time), () => null, _time, NullLoggerFactory.Instance);
         var running = caches.All.Select(informer => informer.RunAsync(stop.Token)).ToArray();
         await Task.WhenAll(
             caches.ControlPlanes.WaitForSyncAsync(Cancel),

@@ -15,7 +15,7 @@ public sealed class StatusScreenRendererTests
     [Fact]
     public void Screen_OfARotation_HasItsStepsTheGateAndTheBackup()
     {
-        var step = new OperationHistoryEntry("rotation/1", "rotation", "rotation of ca", null);
+        var step = new HistoryEntry("rotation/1", "rotation", "rotation of ca", null);
         var picture = Picture(2, cluster =>
         {
             cluster.Status!.Rotation = new()

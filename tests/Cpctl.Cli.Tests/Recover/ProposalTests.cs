@@ -32,7 +32,7 @@ public sealed class ProposalTests : IDisposable
     {
         RemoteHost[] hosts = [Host("cp1", 1), Host("cp2", 2), Host("cp3", 3, facts: "finished=yes\n" + Identity("cp3"))];
         var disk = new SurvivingMember(4, 1113, ["cp1", "cp2"], null, false) { LastWrite = new(Now.AddMinutes(-190), "a", 900) };
-        RecoveryBackupCandidate[] backups =
+        BackupCandidate[] backups =
         [
             new("s3://backups/prod", "latest", new(Now.AddSeconds(-754), "a", 9000)),
             new("/home/admin/cluster.backups/cpctl-20260301T120000Z-cp1.tar.age", null, new(Now.AddMinutes(-140), "a", 3000)),
@@ -43,7 +43,7 @@ public sealed class ProposalTests : IDisposable
         using var output = new StringWriter();
 
         RecoverClusterCommand.Write(
-            new SanitizingTerminalWriter(output),
+            new TerminalWriter(output),
             new RecoveryProposal(
                 [.. hosts.Select(host => (host.Label, host.Name, RecoveryProposalText.StateOf(host, disk)))],
                 RecoveryProposalText.Steps(decision, hosts, [], Now),
@@ -138,7 +138,7 @@ public sealed class ProposalTests : IDisposable
     [InlineData(null, "good")]
     public async Task Search_TheNewestFileIsOlderThanListedOrDamaged_TheNewestGoodOneIsChosen(int? minutes, string chosen)
     {
-        RecoveryBackupCandidate[] listed =
+        BackupCandidate[] listed =
         [
             new("oldest", null, new(Now.AddMinutes(-120), "a", 10)),
             new("good", null, new(Now.AddMinutes(-60), "a", 20)),
@@ -178,7 +178,7 @@ public sealed class ProposalTests : IDisposable
         File.Copy(release.Bundle, TemporaryNode.Write(At("cluster.backups/cpctl-20260301T120000Z-cp1.tar")), overwrite: true);
         var (file, stale) = (await FileAsync(), "sha256:" + new string('0', 64));
         var found = await new BackupSearch(file, new(null, null, null, stale), TimeProvider.System).FindAsync([], null, Cancel);
-        var older = new RecoveryBackupCandidate("older", null, new(Now.AddMinutes(-150)));
+        var older = new BackupCandidate("older", null, new(Now.AddMinutes(-150)));
 
         var line = Assert.Single(
             RecoveryOptionText.Rejected(RecoveryPlanner.Judge(new([HostInventoryBuilder.Of(Host("cp1", 1), null)], [.. found, older])))
@@ -215,7 +215,7 @@ public sealed class ProposalTests : IDisposable
         var console = new CliConsole(TextReader.Null, TextWriter.Null, TextWriter.Null, false, false, false);
         return new(new HostEntry($"10.0.0.{number}", role), new MultiHostProgressDisplay(console, TimeProvider.System))
         {
-            Facts = HostInspectionResult.Parse($"hostname={name}\n{facts}", Now),
+            Facts = HostSurveyResult.Parse($"hostname={name}\n{facts}", Now),
         };
     }
 

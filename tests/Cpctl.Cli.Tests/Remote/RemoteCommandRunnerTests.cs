@@ -36,7 +36,7 @@ public sealed class RemoteCommandRunnerTests : IAsyncDisposable
 
     private static RemoteJobFrame Start =>
         RemoteJobFrame.Of(
-            RemoteJobFrameKind.Start,
+            FrameKind.Start,
             new RemoteJobRequest(["x"], false, false, false, "UTC", TimeSpan.Zero),
             RemoteJobJson.Default.RemoteJobRequest
         );
@@ -252,7 +252,7 @@ public sealed class RemoteCommandRunnerTests : IAsyncDisposable
         for (var ended = _node.JobsEndAsync(); !ended.IsCompleted; await Task.Yield())
         {
             Cancel.ThrowIfCancellationRequested();
-            time.Advance(RemoteJobDisconnectPolicy.HeartbeatInterval);
+            time.Advance(JobDisconnectPolicy.HeartbeatInterval);
         }
 
         Assert.Empty(_node.Files);
@@ -266,7 +266,7 @@ public sealed class RemoteCommandRunnerTests : IAsyncDisposable
         await later.WriteAsync(Start, Cancel);
         await _started.Task.WaitAsync(Cancel);
 
-        await earlier.WriteAsync(RemoteJobFrame.Of(RemoteJobFrameKind.Done), Cancel);
+        await earlier.WriteAsync(RemoteJobFrame.Of(FrameKind.Done), Cancel);
         await Assert.ThrowsAsync<ChannelClosedException>(() => earlier.ReadAsync(Cancel));
         _released.SetResult();
 
@@ -321,7 +321,7 @@ public sealed class RemoteCommandRunnerTests : IAsyncDisposable
             return 0;
         };
         await using var shown = new StringWriter();
-        await using var filter = new SanitizingTerminalWriter(shown);
+        await using var filter = new TerminalWriter(shown);
         using var raw = new MemoryStream();
         var streams = new CommandStdStreams(_input, filter, TextWriter.Null, false, () => Stream.Null, () => raw)
         {
@@ -338,10 +338,10 @@ public sealed class RemoteCommandRunnerTests : IAsyncDisposable
     [InlineData(false)]
     public async Task Run_TheNodesKubeconfigHasAPlugin_ArrivesWithoutIt(bool isFile)
     {
-        var signers = ClusterKeySet.Create(new PkiSettings { Endpoint = "127.0.0.1:1" }, TimeProvider.System);
+        var signers = SignerSet.Create(new PkiSettings { Endpoint = "127.0.0.1:1" }, TimeProvider.System);
         var issued = BreakGlassKubeconfig.Issue(signers, "admin", "https://127.0.0.1:1", TimeSpan.FromHours(1), TimeProvider.System);
-        var sent = YamlJsonConverter.Read(issued)!;
-        sent["users"]![0]!["user"]!["exec"] = YamlJsonConverter.Read("{command: plugin}");
+        var sent = Yaml.Read(issued)!;
+        sent["users"]![0]!["user"]!["exec"] = Yaml.Read("{command: plugin}");
         _node.Command = async (request, job, token) =>
         {
             var text = sent.ToJsonString();
@@ -358,7 +358,7 @@ public sealed class RemoteCommandRunnerTests : IAsyncDisposable
             }
         );
 
-        var arrived = YamlJsonConverter.Read(isFile ? await File.ReadAllTextAsync(Local("conf"), Cancel) : run.Output)!;
+        var arrived = Yaml.Read(isFile ? await File.ReadAllTextAsync(Local("conf"), Cancel) : run.Output)!;
         var fields = arrived["users"]![0]!["user"]!.AsObject().Select(field => field.Key);
         Assert.Equal(["client-certificate-data", "client-key-data"], fields.Order(StringComparer.Ordinal));
     }
@@ -371,7 +371,7 @@ public sealed class RemoteCommandRunnerTests : IAsyncDisposable
     {
         using var files = new TransferredFiles(new(["support"]) { HasResult = hasResult });
 
-        Assert.Throws<CpctlException>(() => files.Receive(RemoteJobFrame.Of(RemoteJobFrameKind.File, name)));
+        Assert.Throws<CpctlException>(() => files.Receive(RemoteJobFrame.Of(FrameKind.File, name)));
     }
 
     [Theory]
@@ -418,7 +418,7 @@ public sealed class RemoteCommandRunnerTests : IAsyncDisposable
     [InlineData("Ended", true, 719, false)]
     [InlineData("Ended", true, 720, true)]
     public void Job_WithoutAWorkstation_EndsUnlessItsCommandContinues(string phase, bool continues, double minutes, bool isOver) =>
-        Assert.Equal(isOver, RemoteJobDisconnectPolicy.IsOver(Enum.Parse<RemoteJobPhase>(phase), continues, TimeSpan.FromMinutes(minutes)));
+        Assert.Equal(isOver, JobDisconnectPolicy.IsOver(Enum.Parse<RemoteJobPhase>(phase), continues, TimeSpan.FromMinutes(minutes)));
 
     private string Local(string name) => _workstation.Paths.At(name);
 

@@ -45,7 +45,7 @@ public sealed class RenderTests : IDisposable
     [Fact]
     public async Task Render_ApiServer_IsOnTheFirstSlotAndAsksForTheNodesOwnEtcd()
     {
-        var manifest = YamlJsonConverter.Read(File.ReadAllText((await RenderAsync()).Manifest("kube-apiserver-r1")))!;
+        var manifest = Yaml.Read(File.ReadAllText((await RenderAsync()).Manifest("kube-apiserver-r1")))!;
         var command = manifest["spec"]!["containers"]![0]!["command"]!.AsArray().Select(argument => argument!.GetValue<string>()).ToList();
         Assert.Contains("--etcd-servers=https://127.0.0.1:2379", command);
         Assert.Contains("--secure-port=6444", command);

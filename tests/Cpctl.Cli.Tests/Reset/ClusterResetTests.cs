@@ -19,8 +19,8 @@ namespace Cpctl.Cli.Tests.Reset;
 public sealed class ClusterResetTests : IDisposable
 {
     private static readonly PkiSettings Settings = new() { Endpoint = "lb:6443" };
-    private static readonly ClusterKeySet Ours = ClusterKeySet.Create(Settings, TimeProvider.System);
-    private static readonly ClusterKeySet Other = ClusterKeySet.Create(Settings, TimeProvider.System);
+    private static readonly SignerSet Ours = SignerSet.Create(Settings, TimeProvider.System);
+    private static readonly SignerSet Other = SignerSet.Create(Settings, TimeProvider.System);
 
     private readonly TemporaryNode _machine = new();
 
@@ -40,7 +40,7 @@ public sealed class ClusterResetTests : IDisposable
     [InlineData("ours silent", true, "silent: no answer: it is off")]
     public void Objection_AHostIsSilentOrNotProvedToBeTheClusters_StopsEverything(string hosts, bool hasKubeconfig, string? why)
     {
-        CaPublicKeyPin[] pins = hasKubeconfig ? [Ours.Cluster.Active.Pin] : [];
+        AuthorityPin[] pins = hasKubeconfig ? [Ours.Cluster.Active.Pin] : [];
 
         Assert.Equal(why, ClusterReset.Objection([.. hosts.Split(' ').Select(Host)], pins, "k")?.Why);
     }
@@ -94,7 +94,7 @@ public sealed class ClusterResetTests : IDisposable
         if (state == "silent")
             host.Fail(new CpctlException(ExitCode.Unreachable, "no answer", "it is off", "Switch it on."));
         else
-            host.Facts = HostInspectionResult.Parse(facts, DateTimeOffset.UnixEpoch);
+            host.Facts = HostSurveyResult.Parse(facts, DateTimeOffset.UnixEpoch);
         return host;
     }
 }

@@ -14,7 +14,7 @@ public sealed class StatusReportWriterTests
     public void Write_OfACluster_NamesSourceNodesAndMembers()
     {
         using var output = new StringWriter();
-        using var terminal = new SanitizingTerminalWriter(output);
+        using var terminal = new TerminalWriter(output);
         StatusReportWriter.Write(terminal, StatusReportBuilder.OfCluster(ReportedControlPlane(), [ReportedCluster.Node("cp1")], Now));
         Assert.StartsWith(
             "source: the API server\ncluster: kubernetes at lb:6443, Kubernetes v1.20.2, revision 3\nhealth: healthy\n",
@@ -48,7 +48,7 @@ public sealed class StatusReportWriterTests
                 },
             ],
         };
-        using var terminal = new SanitizingTerminalWriter(output);
+        using var terminal = new TerminalWriter(output);
         StatusReportWriter.Write(terminal, StatusReportBuilder.OfCluster(cluster, [ReportedCluster.Node("cp1")], Now));
         Assert.Contains("health: healthy\nnotice: no backups are scheduled\n", output.ToString(), StringComparison.Ordinal);
         Assert.Contains("203 ms (slow)", output.ToString(), StringComparison.Ordinal);
@@ -72,7 +72,7 @@ public sealed class StatusReportWriterTests
                 },
             ],
         };
-        using var terminal = new SanitizingTerminalWriter(output);
+        using var terminal = new TerminalWriter(output);
         StatusReportWriter.Write(terminal, StatusReportBuilder.OfCluster(cluster, [ReportedCluster.Node("cp1")], Now));
         Assert.Contains(
             "gate: cp2 holds the grant for a reboot\n  - cp1 waits with revision 5: cp2 is first\n",
@@ -87,7 +87,7 @@ public sealed class StatusReportWriterTests
         using var output = new StringWriter();
         var cluster = ReportedControlPlane();
         cluster.Metadata.Generation = 2;
-        using var terminal = new SanitizingTerminalWriter(output);
+        using var terminal = new TerminalWriter(output);
         StatusReportWriter.Write(terminal, StatusReportBuilder.OfCluster(cluster, [ReportedCluster.Node("cp1")], Now));
         Assert.Contains("revision 3; generation 2 of the spec has no revision yet\n", output.ToString(), StringComparison.Ordinal);
     }
@@ -104,10 +104,10 @@ public sealed class StatusReportWriterTests
                 Version = "v1.21.3",
                 From = "v1.20.2",
                 EmulatedVersion = "1.20",
-                Phase = UpgradeTrialPhases.Running,
+                Phase = TrialPhases.Running,
             },
         };
-        using var terminal = new SanitizingTerminalWriter(output);
+        using var terminal = new TerminalWriter(output);
         StatusReportWriter.Write(terminal, StatusReportBuilder.OfCluster(cluster, [ReportedCluster.Node("cp1")], Now));
         Assert.Contains("Kubernetes v1.21.3 emulating 1.20, revision 3", output.ToString(), StringComparison.Ordinal);
     }

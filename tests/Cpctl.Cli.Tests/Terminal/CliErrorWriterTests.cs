@@ -10,7 +10,7 @@ public sealed class CliErrorWriterTests
     public void Write_Error_TellsWhatWhyAndWhatToDo()
     {
         using var output = new StringWriter();
-        using var terminal = new SanitizingTerminalWriter(output);
+        using var terminal = new TerminalWriter(output);
         CliErrorWriter.Write(terminal, new CpctlException(ExitCode.Failed, "no node", "one\ntwo", "remedy it"));
         Assert.Equal("error: no node\n  why: one\n       two\n  do:  remedy it\n", output.ToString());
     }
@@ -19,7 +19,7 @@ public sealed class CliErrorWriterTests
     public void Table_Rows_AreAlignedAndEmptyCellsShown()
     {
         using var output = new StringWriter();
-        using var terminal = new SanitizingTerminalWriter(output);
+        using var terminal = new TerminalWriter(output);
         var table = new TextTable("NAME", "VALUE", "LAST");
         table.Add("a", null, "x");
         table.Add("longer", "1", "");

@@ -10,12 +10,12 @@ namespace Cpctl.Cli.Tests.Upgrade;
 public sealed class UpgradeJsonTests
 {
     [Theory]
-    [InlineData(FindingSeverity.Error, "Wait.", """[{"level":"refused","about":"etcd","text":"old","remedy":"Wait.","mend":"Wait."}]""")]
-    [InlineData(FindingSeverity.Warning, "", """[{"level":"warning","about":"etcd","text":"old"}]""")]
-    [InlineData(FindingSeverity.Notice, "", """[{"level":"note","about":"etcd","text":"old"}]""")]
-    public void Findings_OfPlanAndDiff_HaveTheReleasedFields(FindingSeverity severity, string remedy, string expected)
+    [InlineData(Severity.Error, "Wait.", """[{"level":"refused","about":"etcd","text":"old","remedy":"Wait.","mend":"Wait."}]""")]
+    [InlineData(Severity.Warning, "", """[{"level":"warning","about":"etcd","text":"old"}]""")]
+    [InlineData(Severity.Notice, "", """[{"level":"note","about":"etcd","text":"old"}]""")]
+    public void Findings_OfPlanAndDiff_HaveTheReleasedFields(Severity severity, string remedy, string expected)
     {
-        CheckFinding[] findings = [new(severity, "etcd", "old", remedy)];
+        Finding[] findings = [new(severity, "etcd", "old", remedy)];
 
         var plan = JsonSerializer.SerializeToNode(new UpgradeReport(true, [], [], [], findings), UpgradeJson.Default.UpgradeReport)!;
         var diff = JsonSerializer.SerializeToNode(new SpecPreview(true, [], [], [], findings, []), UpgradeJson.Default.SpecPreview)!;

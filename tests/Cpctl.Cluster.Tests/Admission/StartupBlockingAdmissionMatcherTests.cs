@@ -28,7 +28,7 @@ public sealed class StartupBlockingAdmissionMatcherTests
                 },
             }),
         ],
-        YamlJsonConverter.Read(DaemonSets)!.AsObject()
+        Yaml.Read(DaemonSets)!.AsObject()
     );
 
     /// <param name="exempt">The namespaces that the webhook's selector leaves out. Its own pods run in gate.</param>
@@ -74,15 +74,15 @@ public sealed class StartupBlockingAdmissionMatcherTests
     [InlineData("{matchResources: {namespaceSelector: {matchLabels: {name: shop}}}}", false)]
     public void Policy_ByItsBinding(string binding, bool isInTheWay)
     {
-        var policy = YamlJsonConverter.Read($"matchConstraints: {{resourceRules: [{Rule("", "secrets")}]}}");
+        var policy = Yaml.Read($"matchConstraints: {{resourceRules: [{Rule("", "secrets")}]}}");
 
-        Assert.Equal(isInTheWay, _requests.ReachPolicy(policy, YamlJsonConverter.Read(binding)!));
-        Assert.False(_requests.ReachPolicy(policy: null, YamlJsonConverter.Read(binding)!));
+        Assert.Equal(isInTheWay, _requests.ReachPolicy(policy, Yaml.Read(binding)!));
+        Assert.False(_requests.ReachPolicy(policy: null, Yaml.Read(binding)!));
     }
 
     private static string Rule(string group, string resource, string operation = "CREATE", string scope = "*") =>
         $"{{apiGroups: ['{group}'], resources: ['{resource}'], operations: [{operation}], scope: '{scope}'}}";
 
     private static JsonNode Webhook(string rule, string selector) =>
-        YamlJsonConverter.Read($"clientConfig: {{service: {{namespace: gate}}}}\nrules: [{rule}]\n{selector}")!;
+        Yaml.Read($"clientConfig: {{service: {{namespace: gate}}}}\nrules: [{rule}]\n{selector}")!;
 }

@@ -21,7 +21,7 @@ public class DnsManifestsTests
         Assert.Empty(DnsManifests.Render(without, Facts)!.Objects);
         Assert.Equal(
             ["registry.k8s.io/coredns/coredns:v1.12.1"],
-            ComponentImages.All(_spec, TestSpecs.Facts).Except(ComponentImages.All(without, TestSpecs.Facts), StringComparer.Ordinal)
+            Images.All(_spec, TestSpecs.Facts).Except(Images.All(without, TestSpecs.Facts), StringComparer.Ordinal)
         );
     }
 

@@ -17,20 +17,20 @@ public sealed class PodEvictionPlannerTests
     [InlineData(null, "Running", null, false)]
     public void Remaining_ArePodsThatWereThereAndComeBackElsewhere(string? owner, string phase, string? listed, bool leaves)
     {
-        var drain = new NodeDrainProgress { Pods = listed is null ? null : [listed] };
+        var drain = new NodeDrain { Pods = listed is null ? null : [listed] };
 
         Assert.Equal(leaves, PodEvictionPlanner.Remaining(drain, [TestPods.Pod("a", owner, phase)]).Any());
     }
 
     [Theory]
-    [InlineData(0, 99, "Wait", NodeDrainProgress.Done, null)]
-    [InlineData(1, 14, "Proceed", NodeDrainProgress.Evicting, "pod default/p0 stays")]
-    [InlineData(1, 15, "Proceed", NodeDrainProgress.Done, "pod default/p0 stays")]
-    [InlineData(5, 15, "Wait", NodeDrainProgress.Blocked, "pod default/p0 stays; pod default/p1 stays; pod default/p2 stays; 2 more")]
+    [InlineData(0, 99, "Wait", NodeDrain.Done, null)]
+    [InlineData(1, 14, "Proceed", NodeDrain.Evicting, "pod default/p0 stays")]
+    [InlineData(1, 15, "Proceed", NodeDrain.Done, "pod default/p0 stays")]
+    [InlineData(5, 15, "Wait", NodeDrain.Blocked, "pod default/p0 stays; pod default/p1 stays; pod default/p2 stays; 2 more")]
     public void After_EndsWithTheLastPodOrAsThePoolSays(int pods, int minutes, string afterTimeout, string state, string? message)
     {
         var drain = PodEvictionPlanner.After(
-            new NodeDrainProgress { Since = DateTimeOffset.UnixEpoch },
+            new NodeDrain { Since = DateTimeOffset.UnixEpoch },
             [.. Enumerable.Range(0, pods).Select(i => (TestPods.Pod($"p{i}", "ReplicaSet", "Running"), "stays"))],
             new DrainSpec { AfterTimeout = afterTimeout },
             DateTimeOffset.UnixEpoch.AddMinutes(minutes)

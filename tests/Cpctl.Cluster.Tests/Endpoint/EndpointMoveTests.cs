@@ -31,7 +31,7 @@ public sealed class EndpointMoveTests
         var controlPlane = new ControlPlane { Spec = { ControlPlaneEndpoint = New } };
         controlPlane.Metadata.Annotations = new Dictionary<string, string>(StringComparer.Ordinal)
         {
-            [ControlPlaneEndpointMigration.PartialAnnotation] = isPartial ? New : "earlier:6443",
+            [EndpointMove.PartialAnnotation] = isPartial ? New : "earlier:6443",
         };
 
         AssertObstacle(expected, controlPlane, Old, states);
@@ -61,7 +61,7 @@ public sealed class EndpointMoveTests
         await _cluster.ReconcileRevisionsAsync();
         _cluster.SetSpec(spec with { ControlPlaneEndpoint = New });
         Assert.Equal((2, Old), await ReconcileAsync());
-        Assert.Contains("10.0.0.10", AgentAppliedSettings.Of(_cluster.Revisions()[1]).CertSANs);
+        Assert.Contains("10.0.0.10", NodeSettings.Of(_cluster.Revisions()[1]).CertSANs);
 
         Nodes("fails");
         Assert.Equal((2, Old), await ReconcileAsync());
@@ -98,7 +98,7 @@ public sealed class EndpointMoveTests
     private void AssertObstacle(string? expected, ControlPlane controlPlane, string from, string states)
     {
         var settings = new ControlPlaneSpec { ControlPlaneEndpoint = from, CertSANs = ["10.0.0.10"] };
-        var obstacle = ControlPlaneEndpointMigration.Of(controlPlane, 2, settings, Nodes(states), _cluster.Time.GetUtcNow())!.Obstacle;
+        var obstacle = EndpointMove.Of(controlPlane, 2, settings, Nodes(states), _cluster.Time.GetUtcNow())!.Obstacle;
         if (expected is null)
             Assert.Null(obstacle);
         else

@@ -8,14 +8,11 @@ namespace Cpctl.Cluster.Tests.Events;
 public sealed class RolloutEventBuilderTests
 {
     private static readonly RolloutStep Told = new RolloutStep.SetNodeTargetRevision("cp1", 2, "cp1 goes to revision 2");
-    private static readonly RolloutStep Busy = new RolloutStep.RevisionRolloutWaiting("cp1 applies revision 2");
-    private static readonly RolloutStep Gated = new RolloutStep.RevisionRolloutWaiting(
-        "cp2 waits: cp3 is unhealthy",
-        DisruptionDenialReason.UnhealthyVoter
-    );
-    private static readonly RolloutStep Paused = new RolloutStep.RevisionRolloutPaused("spec.rollout.paused is set");
-    private static readonly RolloutStep Stopped = new RolloutStep.RevisionRolloutFailed("cp1", 2, "revision 2 failed on cp1");
-    private static readonly RolloutStep Settled = new RolloutStep.RevisionRolloutComplete();
+    private static readonly RolloutStep Busy = new RolloutStep.Wait("cp1 applies revision 2");
+    private static readonly RolloutStep Gated = new RolloutStep.Wait("cp2 waits: cp3 is unhealthy", DisruptionBlocker.UnhealthyVoter);
+    private static readonly RolloutStep Paused = new RolloutStep.Paused("spec.rollout.paused is set");
+    private static readonly RolloutStep Stopped = new RolloutStep.Stopped("cp1", 2, "revision 2 failed on cp1");
+    private static readonly RolloutStep Settled = new RolloutStep.Settled();
 
     public static TheoryData<RolloutStep?, RolloutStep, string[]> Cases =>
         new()

@@ -221,8 +221,9 @@ public sealed class ClusterHealthRuleTests
     [Fact]
     public async Task Observe_SchedulerHasAnotherLeaseAndName_ExpectsNeither()
     {
-        _cluster.ControlPlane.Spec.Scheduler.Configuration = YamlJsonConverter
-            .ReadAll("{leaderElection: {resourceName: mine}, profiles: [{schedulerName: mine}]}")[0]
+        _cluster.ControlPlane.Spec.Scheduler.Configuration = Yaml.ReadAll(
+                "{leaderElection: {resourceName: mine}, profiles: [{schedulerName: mine}]}"
+            )[0]
             .AsObject();
         _cluster.Renewing.Remove(ComponentNames.Scheduler);
         _cluster.PutPod("web", "1", new(), isScheduled: false);

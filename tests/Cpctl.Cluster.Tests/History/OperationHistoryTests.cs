@@ -7,7 +7,7 @@ namespace Cpctl.Cluster.Tests.History;
 [Trait("Category", "Unit")]
 public sealed class OperationHistoryTests
 {
-    private IReadOnlyList<OperationHistoryEntry> _history = [];
+    private IReadOnlyList<HistoryEntry> _history = [];
     private int _seconds;
 
     [Fact]
@@ -37,7 +37,7 @@ public sealed class OperationHistoryTests
                 Name = "ca",
                 Step = step,
             };
-            Observe(RunningOperationFinder.Of(cluster));
+            Observe(CurrentActivities.Of(cluster));
         }
 
         Assert.Equal(["rotation of ca Trusting 0-2", "rotation of ca Reissuing 2-"], _history.Select(Text));
@@ -46,7 +46,7 @@ public sealed class OperationHistoryTests
     [Theory]
     [InlineData("a reboot", true, null, "reboot of cp1")]
     [InlineData(null, true, null, null)]
-    [InlineData(NodeDrainProgress.ForUpdates, true, null, "system update of cp1")]
+    [InlineData(NodeDrain.ForUpdates, true, null, "system update of cp1")]
     [InlineData(null, false, NodeRoles.Worker, "demotion of cp1")]
     public void Node_IsChanged_IsRecordedOnceItsTurnHasCome(string? drain, bool reboots, string? role, string? title)
     {
@@ -57,15 +57,15 @@ public sealed class OperationHistoryTests
             role
         );
 
-        Assert.Equal(title, RunningOperationFinder.Of(node).SingleOrDefault()?.Title);
+        Assert.Equal(title, CurrentActivities.Of(node).SingleOrDefault()?.Title);
     }
 
     [Fact]
     public void Operations_MoreThanAreKept_LoseTheOldestThatAreOver()
     {
-        var lasting = new OperationHistoryEntry("long", "update", "long", null);
+        var lasting = new HistoryEntry("long", "update", "long", null);
         foreach (var number in Enumerable.Range(1, 30))
-            Observe([lasting, new OperationHistoryEntry($"{number}", "rollout", $"{number}", "cp1")]);
+            Observe([lasting, new HistoryEntry($"{number}", "rollout", $"{number}", "cp1")]);
 
         Assert.Equal(
             ["long", .. Enumerable.Range(11, OperationHistory.KeptOperations).Select(number => $"{number}")],
@@ -76,7 +76,7 @@ public sealed class OperationHistoryTests
     [Fact]
     public void Workers_HundredsReboot_LeaveTheEarlierRolloutItsPlace()
     {
-        Observe([new OperationHistoryEntry("revision/2", "rollout", "revision 2", "cp1")]);
+        Observe([new HistoryEntry("revision/2", "rollout", "revision 2", "cp1")]);
         foreach (var number in Enumerable.Range(1, 400))
         {
             Observe([
@@ -110,14 +110,14 @@ public sealed class OperationHistoryTests
         Assert.Null(Read("""{"formatVersion":2,"activities":"of another shape"}"""));
     }
 
-    private static IReadOnlyList<OperationHistoryEntry>? Read(string content) =>
+    private static IReadOnlyList<HistoryEntry>? Read(string content) =>
         OperationHistory.Read(new ConfigMap { Data = new Dictionary<string, string> { [OperationHistory.Key] = content } });
 
-    private static string Text(OperationHistoryEntry one) =>
+    private static string Text(HistoryEntry one) =>
         $"{one.Title} {one.Node}{one.Step} {(one.From - Now).Seconds}-{(one.Until - Now)?.Seconds}{(one.Failed ? " failed" : "")}";
 
-    private void Observe(ControlPlaneNode[] nodes) => Observe(nodes.SelectMany(RunningOperationFinder.Of));
+    private void Observe(ControlPlaneNode[] nodes) => Observe(nodes.SelectMany(CurrentActivities.Of));
 
-    private void Observe(IEnumerable<OperationHistoryEntry> current) =>
+    private void Observe(IEnumerable<HistoryEntry> current) =>
         _history = OperationHistory.Next(_history, current, Now.AddSeconds(_seconds++));
 }

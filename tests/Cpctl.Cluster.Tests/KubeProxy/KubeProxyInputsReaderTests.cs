@@ -12,7 +12,7 @@ namespace Cpctl.Cluster.Tests.KubeProxy;
 public class KubeProxyInputsReaderTests
 {
     private readonly FakeCluster _cluster = new(Spec("v1.20.2"));
-    private ClusterKeySet? _signers;
+    private SignerSet? _signers;
 
     [Fact]
     public async Task Read_Upgrade_FollowsWhatNodesHaveCommitted()
@@ -106,7 +106,7 @@ public class KubeProxyInputsReaderTests
 
         async Task<string> TemplateAsync(int generation, KeyRingStatus ring)
         {
-            var keys = new ClusterKeysStatus { Generation = generation, Lines = [ring with { Name = RotationTargetNames.ServiceAccount }] };
+            var keys = new ClusterKeysStatus { Generation = generation, Lines = [ring with { Name = RotationName.ServiceAccount }] };
             _cluster.Kubernetes.Put(ResourceTypes.ControlPlanes, _cluster.ControlPlane with { Status = new() { Keys = keys } });
             await _cluster.ReconcileRevisionsAsync();
             _cluster.PutNode("cp1", target: generation, runs: generation);
@@ -128,10 +128,7 @@ public class KubeProxyInputsReaderTests
     /// <param name="lostFor">How long cp2 has said before that it is as it is now.</param>
     private async Task<ManifestSet?> ReadAsync(TimeSpan lostFor = default)
     {
-        var signers = _signers ??= ClusterKeySet.Create(
-            PkiSettings.From(Spec("v1.20.2"), TestSpecs.Facts.ControlPlaneEndpoint),
-            _cluster.Time
-        );
+        var signers = _signers ??= SignerSet.Create(PkiSettings.From(Spec("v1.20.2"), TestSpecs.Facts.ControlPlaneEndpoint), _cluster.Time);
         ManifestSet? set = null;
         await _cluster.WithAsync(async caches =>
         {

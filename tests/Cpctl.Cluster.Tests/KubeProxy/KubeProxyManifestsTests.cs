@@ -20,7 +20,7 @@ public class KubeProxyManifestsTests
     [Fact]
     public void Render_Enabled_ReachesTheApiWithoutServices()
     {
-        var kubeconfig = YamlJsonConverter.Read(ConfigMap(Spec())["kubeconfig.conf"]!.ToString())!;
+        var kubeconfig = Yaml.Read(ConfigMap(Spec())["kubeconfig.conf"]!.ToString())!;
 
         var cluster = kubeconfig["clusters"]![0]!["cluster"]!;
         Assert.Equal("https://api.example.org:6443", (string?)cluster["server"]);
@@ -125,7 +125,7 @@ public class KubeProxyManifestsTests
         };
 
     private static JsonNode Configuration(ControlPlaneSpec spec, KubeProxyRenderInputs? facts = null) =>
-        YamlJsonConverter.Read(ConfigMap(spec, facts)["config.conf"]!.ToString())!;
+        Yaml.Read(ConfigMap(spec, facts)["config.conf"]!.ToString())!;
 
     private static JsonNode ConfigMap(ControlPlaneSpec spec, KubeProxyRenderInputs? facts = null) =>
         Object(spec, facts ?? Facts, "ConfigMap")["data"]!;

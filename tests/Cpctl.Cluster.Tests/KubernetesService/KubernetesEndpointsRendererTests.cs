@@ -16,7 +16,7 @@ public class KubernetesEndpointsRendererTests
     {
         var objects = KubernetesEndpointsRenderer.For(["10.0.0.3", "10.0.0.1", "10.0.0.2"], ReleaseVersion.Parse(version));
 
-        GoldenFiles.AssertMatches($"{version}/endpoints.yaml", string.Join("---\n", objects.Select(YamlJsonConverter.Write)));
+        GoldenFiles.AssertMatches($"{version}/endpoints.yaml", string.Join("---\n", objects.Select(Yaml.Write)));
     }
 
     [Fact]

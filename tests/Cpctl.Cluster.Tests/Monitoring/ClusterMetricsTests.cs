@@ -83,17 +83,17 @@ public sealed class ClusterMetricsTests : IDisposable
     {
         var time = new FakeTimeProvider();
         var sut = new RolloutTimer(time);
-        sut.Decided(new RolloutStep.RevisionRolloutWaiting("busy"));
+        sut.Decided(new RolloutStep.Wait("busy"));
         sut.Forget();
 
-        Assert.Null(sut.Decided(new RolloutStep.RevisionRolloutComplete()));
+        Assert.Null(sut.Decided(new RolloutStep.Settled()));
     }
 
     [Theory]
-    [InlineData(DisruptionDenialReason.None, "waiting")]
-    [InlineData(DisruptionDenialReason.VoterBehind, "gated")]
-    public void PhaseOf_Wait_DependsOnTheGate(DisruptionDenialReason refusal, string expected) =>
-        Assert.Equal(expected, RolloutMetrics.PhaseOf(new RolloutStep.RevisionRolloutWaiting("why", refusal)));
+    [InlineData(DisruptionBlocker.None, "waiting")]
+    [InlineData(DisruptionBlocker.VoterBehind, "gated")]
+    public void PhaseOf_Wait_DependsOnTheGate(DisruptionBlocker refusal, string expected) =>
+        Assert.Equal(expected, RolloutMetrics.PhaseOf(new RolloutStep.Wait("why", refusal)));
 
     private async Task ClusterAsync()
     {

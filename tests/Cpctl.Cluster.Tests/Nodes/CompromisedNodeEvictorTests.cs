@@ -14,7 +14,7 @@ public class CompromisedNodeEvictorTests
     public async Task Record_Repeated_DeletesTheTokensOfBeforeAndNoneMadeSince()
     {
         var cluster = new FakeCluster(TestSpecs.Spec());
-        var signers = ClusterKeySet.Create(PkiSettings.From(TestSpecs.Spec(), TestSpecs.Node.Endpoint), cluster.Time);
+        var signers = SignerSet.Create(PkiSettings.From(TestSpecs.Spec(), TestSpecs.Node.Endpoint), cluster.Time);
         var tokens = new BootstrapTokenStore(cluster.Kubernetes, cluster.Time);
         var eviction = new CompromisedNodeEvictor(cluster.Kubernetes.For(NodeRemovalController.Declaration), () => signers, cluster.Time);
         var gone = new ControlPlaneNode

@@ -214,7 +214,7 @@ public sealed class PruneTests
         );
     }
 
-    private Task DrainAsync() => new NodeRemovalDrainer(_api, _time, TextWriter.Null).RunAsync("w1", Cancel);
+    private Task DrainAsync() => new RemovalDrain(_api, _time, TextWriter.Null).RunAsync("w1", Cancel);
 
     private void PutNode(string name, bool isReady) =>
         _api.Put(

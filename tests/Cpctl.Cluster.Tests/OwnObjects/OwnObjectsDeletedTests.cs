@@ -33,7 +33,7 @@ public sealed class OwnObjectsDeletedTests : IDisposable
     {
         _failures = new FailureTracker(_time);
         var identity = new NodeIdentity("cp1", "10.0.0.1", NodeRole.ControlPlane, Guid.NewGuid(), "10.0.0.1:6443");
-        ClusterKeySet.Create(new PkiSettings { Endpoint = "10.0.0.1:6443" }, TimeProvider.System).Save(_node.Paths);
+        SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.1:6443" }, TimeProvider.System).Save(_node.Paths);
         _api.Put(
             ResourceTypes.ControlPlanes,
             new ControlPlane
@@ -168,7 +168,7 @@ public sealed class OwnObjectsDeletedTests : IDisposable
         await EditAsync("jws-kubeconfig-abcdef", "somebody's");
         await EnsureAsync();
 
-        Assert.Equal(ClusterInfoConfigMap.AuthoritiesOf(info), ClusterInfoConfigMap.AuthoritiesOf(Info()));
+        Assert.Equal(ClusterInfo.AuthoritiesOf(info), ClusterInfo.AuthoritiesOf(Info()));
         Assert.Contains("server: https://10.0.0.1:6443", Info().Data!["kubeconfig"], StringComparison.Ordinal);
         Assert.Equal((info.Data["clusterId"], "somebody's"), (Info().Data!["clusterId"], Info().Data!["jws-kubeconfig-abcdef"]));
     }
@@ -195,10 +195,10 @@ public sealed class OwnObjectsDeletedTests : IDisposable
     public async Task Ensure_KeysOfANewerGeneration_AuthoritiesStay()
     {
         await EnsureAsync();
-        var other = ClusterKeySet.Create(new PkiSettings { Endpoint = "10.0.0.1:6443" }, TimeProvider.System).Cluster.Bundle;
+        var other = SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.1:6443" }, TimeProvider.System).Cluster.Bundle;
         await EditAsync(
             "kubeconfig",
-            ((string)ClusterInfoConfigMap.Of("kubernetes", "10.0.0.1:6443", other, Guid.NewGuid())["data"]!["kubeconfig"]!)!
+            ((string)ClusterInfo.Of("kubernetes", "10.0.0.1:6443", other, Guid.NewGuid())["data"]!["kubeconfig"]!)!
         );
         _api.Put(
             ResourceTypes.ControlPlanes,
@@ -209,7 +209,7 @@ public sealed class OwnObjectsDeletedTests : IDisposable
             }
         );
         await EnsureAsync();
-        Assert.Equal(other, ClusterInfoConfigMap.AuthoritiesOf(Info()));
+        Assert.Equal(other, ClusterInfo.AuthoritiesOf(Info()));
 
         _api.Put(
             ResourceTypes.ControlPlanes,
@@ -220,7 +220,7 @@ public sealed class OwnObjectsDeletedTests : IDisposable
             }
         );
         await EnsureAsync();
-        Assert.NotEqual(other, ClusterInfoConfigMap.AuthoritiesOf(Info()));
+        Assert.NotEqual(other, ClusterInfo.AuthoritiesOf(Info()));
     }
 
     [Fact]
@@ -327,7 +327,7 @@ public sealed class OwnObjectsDeletedTests : IDisposable
         Assert.Null(await signers.GenerationAsync(cancellationToken));
 
         using var leader = SealingKey.Create();
-        await signers.PutAsync(ClusterKeySet.TryLoad(_node.Paths)!, "cp2", leader.PublicKey, cancellationToken);
+        await signers.PutAsync(SignerSet.TryLoad(_node.Paths)!, "cp2", leader.PublicKey, cancellationToken);
         await _sut.EnsureOwnBoxAsync(cancellationToken);
 
         Assert.NotNull(await signers.RecipientAsync("cp1", cancellationToken));
@@ -427,13 +427,13 @@ public sealed class OwnObjectsDeletedTests : IDisposable
         }
     }
 
-    private ConfigMap Info() => _api.Get(ResourceTypes.ConfigMaps, ClusterInfoConfigMap.Namespace, ClusterInfoConfigMap.Name);
+    private ConfigMap Info() => _api.Get(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name);
 
     private Task<ConfigMap> EditAsync(string key, string value) =>
         _api.MergePatchAsync(
             ResourceTypes.ConfigMaps,
-            ClusterInfoConfigMap.Namespace,
-            ClusterInfoConfigMap.Name,
+            ClusterInfo.Namespace,
+            ClusterInfo.Name,
             new JsonObject { ["data"] = new JsonObject { [key] = value } },
             TestContext.Current.CancellationToken
         );

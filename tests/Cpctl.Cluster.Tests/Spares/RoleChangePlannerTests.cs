@@ -104,7 +104,7 @@ public sealed class RoleChangePlannerTests
     [Fact]
     public void Observe_EtcdElectsALeader_KeepsCounting()
     {
-        var (timers, lost) = (new UnreachableNodeTimers(), SpareCase.Of("cp1 cp2 cp3:lost s1"));
+        var (timers, lost) = (new NodeLossTimers(), SpareCase.Of("cp1 cp2 cp3:lost s1"));
         timers.Observe(lost with { Now = SpareCase.Now.AddMinutes(-5) });
         timers.Observe(lost with { Now = SpareCase.Now.AddSeconds(-4) });
         timers.Observe(SpareCase.Of("cp1 cp2:down cp3:lost s1") with { Now = SpareCase.Now.AddSeconds(-2) });
@@ -115,7 +115,7 @@ public sealed class RoleChangePlannerTests
     [Fact]
     public void Observe_NodeBootsLastAfterAnOutage_IsLostOnlySinceTheQuorumReturned()
     {
-        var (timers, back) = (new UnreachableNodeTimers(), SpareCase.Of("cp1 cp2 cp3:lost s1"));
+        var (timers, back) = (new NodeLossTimers(), SpareCase.Of("cp1 cp2 cp3:lost s1"));
         Assert.Contains("cp3", timers.Observe(back with { Now = SpareCase.Now.AddMinutes(-9) }).LostFor);
         Assert.Empty(timers.Observe(SpareCase.Of("cp1 cp2:lost cp3:lost s1")).LostFor);
 

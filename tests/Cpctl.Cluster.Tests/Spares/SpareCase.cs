@@ -41,7 +41,7 @@ internal static class SpareCase
             Nodes = [.. all.Select(Node)],
             KubeNodeOf = name => Registered(all.Single(one => one.Name == name)),
             Now = Now,
-            View = new EtcdClusterView { IsLinearizable = voters.Count(voter => voter.IsHealthy) * 2 > voters.Count, Members = members },
+            View = new ClusterView { IsLinearizable = voters.Count(voter => voter.IsHealthy) * 2 > voters.Count, Members = members },
             LostFor = all.Where(one => one.IsSilent && Member(one) is not { IsHealthy: true })
                 .ToDictionary(one => one.Name, one => one.Silence, StringComparer.Ordinal),
             PromotingFor = all.Where(one => one.Has("stuck"))

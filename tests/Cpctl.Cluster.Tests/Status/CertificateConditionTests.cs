@@ -50,7 +50,7 @@ public sealed class CertificateConditionTests
         Assert.Contains(message, verdict.Message, StringComparison.Ordinal);
     }
 
-    private static ControlPlaneStatusInputs Inputs(CertificateStatus certificate) =>
+    private static StatusInputs Inputs(CertificateStatus certificate) =>
         new()
         {
             ControlPlane = new ControlPlane(),

@@ -40,7 +40,7 @@ public sealed class ConfigurationRiskNoticeRuleTests
     public void Status_Notices_LeaveHealthAlone()
     {
         var cluster = ReportedCluster.ReportedControlPlane();
-        var inputs = new ControlPlaneStatusInputs
+        var inputs = new StatusInputs
         {
             ControlPlane = cluster,
             Nodes = [],

@@ -146,7 +146,7 @@ public class ControlPlaneStatusTests
         _cluster.SetSpec(StatusSteps.Changed("2h"));
         await _cluster.ReconcileRevisionsAsync();
         _cluster.PutNode("cp1", target: 2, runs: 1, failed: 2);
-        _cluster.Progress.Step = new RolloutStep.RevisionRolloutFailed("cp1", 2, "revision 2 failed on cp1");
+        _cluster.Progress.Step = new RolloutStep.Stopped("cp1", 2, "revision 2 failed on cp1");
         await _cluster.ReconcileStatusAsync();
 
         var degraded = _cluster.Condition(ConditionTypes.Degraded);

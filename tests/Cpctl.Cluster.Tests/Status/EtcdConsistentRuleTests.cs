@@ -106,7 +106,7 @@ public sealed class EtcdConsistentRuleTests
         Assert.Equal(reason, EtcdConsistentRule.Decide(inputs).Reason);
     }
 
-    private static ControlPlaneStatusInputs Inputs(EtcdClusterStatus etcd) =>
+    private static StatusInputs Inputs(EtcdClusterStatus etcd) =>
         new()
         {
             ControlPlane = new ControlPlane { Status = new ControlPlaneStatus { Etcd = etcd } },

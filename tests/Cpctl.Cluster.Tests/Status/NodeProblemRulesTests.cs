@@ -55,11 +55,11 @@ public sealed class NodeProblemRulesTests
                     nodes[i].Metadata.Name = $"cp{i + 1}";
                 var controlPlane = new ControlPlane();
                 var condition = DegradedConditionRule.Decide(
-                    new ControlPlaneStatusInputs
+                    new StatusInputs
                     {
                         ControlPlane = controlPlane,
                         Nodes = nodes,
-                        Rollout = RolloutNodeStateBuilder.Read(nodes, controlPlane, Now),
+                        Rollout = RolloutNodeList.Read(nodes, controlPlane, Now),
                         VersionOf = _ => null,
                         Now = Now,
                     }

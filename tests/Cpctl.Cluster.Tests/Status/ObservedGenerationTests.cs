@@ -105,7 +105,7 @@ public sealed class ObservedGenerationTests
             {
                 Version = "v1.21.0",
                 From = "v1.20.2",
-                Phase = UpgradeTrialPhases.RollingOut,
+                Phase = TrialPhases.RollingOut,
                 Message = "a webhook is down",
             },
         };

@@ -65,11 +65,11 @@ public sealed class SameVerdictTests
     private static IEnumerable<string> ByOperator(ControlPlane cluster, ControlPlaneNode node)
     {
         var judged = ControlPlaneStatusBuilder.Build(
-            new ControlPlaneStatusInputs
+            new StatusInputs
             {
                 ControlPlane = cluster,
                 Nodes = [node],
-                Rollout = RolloutNodeStateBuilder.Read([node], cluster, Now),
+                Rollout = RolloutNodeList.Read([node], cluster, Now),
                 Latest = 3,
                 VersionOf = _ => "v1.20.2",
                 Now = Now,
@@ -88,7 +88,7 @@ public sealed class SameVerdictTests
     private static IEnumerable<string> ByAgent(ControlPlane cluster, ControlPlaneNode node) =>
         StatusReportBuilder
             .OfNode(
-                new AgentNodeReport
+                new NodeReport
                 {
                     Time = Now,
                     Node = node,

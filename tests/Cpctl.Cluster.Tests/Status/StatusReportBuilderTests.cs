@@ -142,8 +142,8 @@ public sealed class StatusReportBuilderTests
     [Fact]
     public void OfNode_ApiDown_IsDegradedAndSaysWhy()
     {
-        var report = StatusReportBuilder.OfNode(new AgentNodeReport { Time = Now, Node = Node("cp1") }, "connection refused");
-        Assert.Equal((StatusReportSource.Agent, ClusterHealthState.Degraded), (report.Source, report.Health));
+        var report = StatusReportBuilder.OfNode(new NodeReport { Time = Now, Node = Node("cp1") }, "connection refused");
+        Assert.Equal((StatusSource.Agent, ClusterHealthState.Degraded), (report.Source, report.Health));
         Assert.Contains("connection refused", Assert.Single(report.Problems), StringComparison.Ordinal);
     }
 
@@ -186,7 +186,7 @@ public sealed class StatusReportBuilderTests
                 Message = "kube-scheduler on cp1 is not ready",
             },
         ];
-        var local = new AgentNodeReport
+        var local = new NodeReport
         {
             Time = Now,
             Node = Node("cp1"),
@@ -218,7 +218,7 @@ public sealed class StatusReportBuilderTests
                     [Node("cp1")],
                     Now,
                     null,
-                    new AgentNodeReport
+                    new NodeReport
                     {
                         Time = Now,
                         Node = Node("cp1"),
@@ -239,7 +239,7 @@ public sealed class StatusReportBuilderTests
                     [Node("cp1")],
                     Now,
                     null,
-                    new AgentNodeReport
+                    new NodeReport
                     {
                         Time = Now,
                         Node = Node("cp1"),
@@ -273,7 +273,7 @@ public sealed class StatusReportBuilderTests
         node.Status!.Components = [new ComponentStatus { Name = "kube-controller-manager" }];
         var problems = StatusReportBuilder
             .OfNode(
-                new AgentNodeReport
+                new NodeReport
                 {
                     Time = Now,
                     Node = node,

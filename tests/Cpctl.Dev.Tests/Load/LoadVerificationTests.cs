@@ -8,13 +8,13 @@ public sealed class LoadVerificationTests
 {
     [Fact]
     public void Compare_EqualHashes_FindsNothing() =>
-        Assert.Null(LoadVerification.Compare(7, [("cp1", new EtcdHashKvResult(1, 7, 3)), ("cp2", new EtcdHashKvResult(1, 7, 3))]));
+        Assert.Null(LoadVerification.Compare(7, [("cp1", new EtcdHash(1, 7, 3)), ("cp2", new EtcdHash(1, 7, 3))]));
 
     [Fact]
     public void Compare_OneDiffers_NamesAll() =>
         Assert.Equal(
             "the members' data differ at revision 7: cp1 has hash 00000001 (compacted 3), cp2 has hash 00000002 (compacted 3)",
-            LoadVerification.Compare(7, [("cp1", new EtcdHashKvResult(1, 7, 3)), ("cp2", new EtcdHashKvResult(2, 7, 3))])
+            LoadVerification.Compare(7, [("cp1", new EtcdHash(1, 7, 3)), ("cp2", new EtcdHash(2, 7, 3))])
         );
 
     [Fact]

@@ -116,14 +116,12 @@ public sealed class StructuredAccessTests(SharedCluster cluster)
                   contexts: [{name: policy, context: {cluster: policy} }]
                   current-context: policy
             """;
-        return YamlJsonConverter.Read(settings)!.AsObject();
+        return Yaml.Read(settings)!.AsObject();
     }
 
     private Task RemoveAsync()
     {
-        var none = YamlJsonConverter.Read(
-            "apiServer: {authenticationConfiguration: null, authorizationConfiguration: null, extraFiles: null}"
-        );
+        var none = Yaml.Read("apiServer: {authenticationConfiguration: null, authorizationConfiguration: null, extraFiles: null}");
         return cluster.Edit().PatchAsync(none!.AsObject(), Cancellation);
     }
 

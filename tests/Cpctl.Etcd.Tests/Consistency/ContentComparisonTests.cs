@@ -51,5 +51,5 @@ public sealed class ContentComparisonTests
     private static MemberHashComparison Of(string hashes, int voters) =>
         MemberHashComparison.Of(100, [.. hashes.Split(' ').Select((h, i) => Hash($"cp{i + 1}", uint.Parse(h), 50))], voters)!;
 
-    private static MemberDataHash Hash(string member, uint hash, long compacted) => new(member, new EtcdHashKvResult(hash, 100, compacted));
+    private static ContentHash Hash(string member, uint hash, long compacted) => new(member, new EtcdHash(hash, 100, compacted));
 }

@@ -47,19 +47,17 @@ public sealed class CorruptionDiagnosisTests
     public void Of_PeerHasCompactedFurther_SaysNothingAboutThem() =>
         Assert.Equal(
             MajorityHashMatch.Unknown,
-            CorruptionDiagnosis
-                .Of(3, Hash("7", 100), [new MemberDataHash("cp2", new EtcdHashKvResult(7, 100, 60))], Hashes("8 9", 200))
-                .Side
+            CorruptionDiagnosis.Of(3, Hash("7", 100), [new ContentHash("cp2", new EtcdHash(7, 100, 60))], Hashes("8 9", 200)).Side
         );
 
-    private static EtcdHashKvResult Hash(string hash, long revision) => new(uint.Parse(hash), revision, 50);
+    private static EtcdHash Hash(string hash, long revision) => new(uint.Parse(hash), revision, 50);
 
-    private static List<MemberDataHash> Hashes(string hashes, long revision) =>
+    private static List<ContentHash> Hashes(string hashes, long revision) =>
         [
             .. hashes
                 .Split(' ')
                 .Select((hash, i) => (Name: $"cp{i + 2}", Hash: hash))
                 .Where(hash => hash.Hash != "-")
-                .Select(hash => new MemberDataHash(hash.Name, Hash(hash.Hash, revision))),
+                .Select(hash => new ContentHash(hash.Name, Hash(hash.Hash, revision))),
         ];
 }

@@ -137,7 +137,7 @@ public sealed class DatabaseInspectorTests
     [InlineData("/", "(other)", null)]
     [InlineData("", "(other)", null)]
     public void ResourceKey_OfAnApiServer_IsTypeAndNamespace(string key, string type, string? ns) =>
-        Assert.Equal(new ParsedRegistryKey(type, ns), ParsedRegistryKey.Parse(System.Text.Encoding.UTF8.GetBytes(key)));
+        Assert.Equal(new ResourceKey(type, ns), ResourceKey.Parse(System.Text.Encoding.UTF8.GetBytes(key)));
 
     [Theory]
     [InlineData("", 0u)]

@@ -158,7 +158,7 @@ internal sealed class EtcdReaders : IDisposable
             ),
             new("stored pair", [FuzzSeed.Of(value.ToByteArray())], input => StoredKeyValue.Parse(input), typeof(InvalidDataException)),
             new("key of a resource", FuzzedReader.Texts("/registry/example.com/widgets/default/one"), input =>
-                _ = ParsedRegistryKey.IsDecidedByParent(input) | ParsedRegistryKey.Parse(input).Type.Length > 0
+                _ = ResourceKey.IsDecidedByParent(input) | ResourceKey.Parse(input).Type.Length > 0
             ),
             new("successor", FuzzedReader.Texts("""{"epoch":3,"etcd":"https://10.0.0.1:2379","api":"lb:6443"}"""), input =>
                 ReplacementClusterInfo.TryParse(Encoding.UTF8.GetString(input))

@@ -9,15 +9,15 @@ namespace Cpctl.Etcd.Tests.Maintenance;
 [Trait("Category", "Unit")]
 public sealed class MaintenancePlannerProperties
 {
-    private static readonly MaintenanceThresholds Rules = new(45, 100_000_000, 1_000_000_000);
+    private static readonly MaintenanceRules Rules = new(45, 100_000_000, 1_000_000_000);
 
-    private static readonly Gen<EtcdClusterView> AnyView = Gen.Select(
+    private static readonly Gen<ClusterView> AnyView = Gen.Select(
         Gen.Select(Gen.Int[1, 1000], Gen.Int[0, 100], Gen.Int[0, 4]).Array[1, 5],
         Gen.Int[0, 5],
         Gen.Bool,
         Gen.Int[0, 3],
         (members, leader, linearizable, alarm) =>
-            new EtcdClusterView
+            new ClusterView
             {
                 ClusterId = 7,
                 IsLinearizable = linearizable,
@@ -97,11 +97,7 @@ public sealed class MaintenancePlannerProperties
                 iter: 5_000
             );
 
-    private static (EtcdClusterView View, MaintenanceHistory Memory) After(
-        EtcdClusterView view,
-        MaintenanceHistory memory,
-        MaintenanceStep step
-    ) =>
+    private static (ClusterView View, MaintenanceHistory Memory) After(ClusterView view, MaintenanceHistory memory, MaintenanceStep step) =>
         step switch
         {
             MaintenanceStep.Compact(var revision) => (
@@ -127,7 +123,7 @@ public sealed class MaintenancePlannerProperties
             _ => (view, memory),
         };
 
-    private static EtcdClusterView Change(EtcdClusterView view, Func<ObservedMember, ObservedMember> change) =>
+    private static ClusterView Change(ClusterView view, Func<ObservedMember, ObservedMember> change) =>
         view with
         {
             Members = [.. view.Members.Select(change)],

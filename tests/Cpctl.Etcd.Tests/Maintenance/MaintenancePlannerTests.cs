@@ -9,7 +9,7 @@ namespace Cpctl.Etcd.Tests.Maintenance;
 public sealed class MaintenancePlannerTests
 {
     private const long Megabyte = 1_000_000;
-    private static readonly MaintenanceThresholds Rules = new(
+    private static readonly MaintenanceRules Rules = new(
         FragmentationPercent: 45,
         MinimumSizeBytes: 100 * Megabyte,
         QuotaBytes: 1000 * Megabyte
@@ -133,14 +133,14 @@ public sealed class MaintenancePlannerTests
         return voter with { Status = voter.Status! with { DbSize = megabytes * Megabyte, DbSizeInUse = inUse * Megabyte } };
     }
 
-    private static EtcdClusterView View(params ObservedMember[] members) => Views.Of(members);
+    private static ClusterView View(params ObservedMember[] members) => Views.Of(members);
 
-    private static EtcdClusterView Full(params ObservedMember[] members) =>
+    private static ClusterView Full(params ObservedMember[] members) =>
         Views.Of(members) with
         {
             Alarms = [new EtcdAlarm(2, EtcdAlarmKind.NoSpace)],
         };
 
-    private static ulong Defragmented(EtcdClusterView view, MaintenanceHistory? memory = null) =>
+    private static ulong Defragmented(ClusterView view, MaintenanceHistory? memory = null) =>
         Assert.IsType<MaintenanceStep.Defragment>(MaintenancePlanner.Next(view, Rules, memory ?? Fresh)).MemberId;
 }

@@ -12,7 +12,7 @@ public sealed class MemberRepairPlannerTests
 {
     private static readonly EtcdAlarm Corrupt = new(2, EtcdAlarmKind.Corrupt);
 
-    public static TheoryData<string, EtcdClusterView, string, string?, string> Table =>
+    public static TheoryData<string, ClusterView, string, string?, string> Table =>
         new()
         {
             // name, view, who differs, who is named, the step
@@ -79,7 +79,7 @@ public sealed class MemberRepairPlannerTests
 
     [Theory]
     [MemberData(nameof(Table), DisableDiscoveryEnumeration = true)]
-    public void Next_Comparison_Step(string name, EtcdClusterView view, string differing, string? given, string step)
+    public void Next_Comparison_Step(string name, ClusterView view, string differing, string? given, string step)
     {
         var next = MemberRepairPlanner.Next(
             view,
@@ -130,7 +130,7 @@ public sealed class MemberRepairPlannerTests
                     var answering = view.Voters.Where(m => m.IsHealthy).ToList();
                     var comparison = MemberHashComparison.Of(
                         10,
-                        [.. answering.Select(m => new MemberDataHash(m.Info.Display, new EtcdHashKvResult((uint)hashes[m.Id - 1], 10, 1)))],
+                        [.. answering.Select(m => new ContentHash(m.Info.Display, new EtcdHash((uint)hashes[m.Id - 1], 10, 1)))],
                         ids.Count
                     )!;
                     switch (MemberRepairPlanner.Next(view, comparison, null))
@@ -140,7 +140,7 @@ public sealed class MemberRepairPlannerTests
                                 .Where(m => m.Id != remove.MemberId && hashes[m.Id - 1] != hashes[remove.MemberId - 1])
                                 .GroupBy(m => hashes[m.Id - 1])
                                 .Max(group => group.Count());
-                            Assert.True(right * 2 > ids.Count && answering.Count - 1 >= EtcdClusterView.QuorumOf(ids.Count - 1));
+                            Assert.True(right * 2 > ids.Count && answering.Count - 1 >= ClusterView.QuorumOf(ids.Count - 1));
                             break;
                         case MemberRepairStep.Disarm:
                             Assert.True(answering.Select(m => hashes[m.Id - 1]).Distinct().Count() == 1 && answering.Count * 2 > ids.Count);
@@ -149,5 +149,5 @@ public sealed class MemberRepairPlannerTests
                 }
             );
 
-    private static EtcdClusterView Raised(params ObservedMember[] members) => Of(members) with { Alarms = [Corrupt] };
+    private static ClusterView Raised(params ObservedMember[] members) => Of(members) with { Alarms = [Corrupt] };
 }

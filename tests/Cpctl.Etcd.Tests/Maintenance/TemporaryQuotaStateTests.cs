@@ -12,7 +12,7 @@ public sealed class TemporaryQuotaStateTests
     private const long MiB = 1 << 20;
     private const long Real = 2000;
     private const long Raised = 2500;
-    private static readonly TemporaryQuotaRequest Request = new(Raised * MiB, Views.Start.AddMinutes(30));
+    private static readonly RoomRequest Request = new(Raised * MiB, Views.Start.AddMinutes(30));
     private static readonly DateTimeOffset Later = Views.Start.AddHours(1);
     private static readonly MaintenanceHistory History = new(Later, null, new Dictionary<ulong, DateTimeOffset>());
 
@@ -20,7 +20,7 @@ public sealed class TemporaryQuotaStateTests
     public void RoleName_KeepsItsStoredFormat()
     {
         Assert.Equal("cpctl.dev/room/v1/2621440000/1767227400", Request.RoleName);
-        Assert.Equal(Request, TemporaryQuotaRequest.Parse("cpctl.dev/room/v1/2621440000/1767227400"));
+        Assert.Equal(Request, RoomRequest.Parse("cpctl.dev/room/v1/2621440000/1767227400"));
     }
 
     [Theory]
@@ -28,7 +28,7 @@ public sealed class TemporaryQuotaStateTests
     [InlineData("cpctl.dev/room/v2/1/1")]
     [InlineData("cpctl.dev/room/v1/-1/1")]
     [InlineData("cpctl.dev/room/v1/1/99999999999999")]
-    public void Parse_AnotherRole_IsNoRequest(string role) => Assert.Null(TemporaryQuotaRequest.Parse(role));
+    public void Parse_AnotherRole_IsNoRequest(string role) => Assert.Null(RoomRequest.Parse(role));
 
     [Theory]
     [InlineData(64, 64, 320)]

@@ -34,7 +34,7 @@ public sealed class ManualEtcdChangesRuleTests
         var step = MembershipPlanner.Next(view, Three, Clock(learnerFor: TimeSpan.FromDays(1), unhealthyFor: TimeSpan.FromDays(1)));
         Assert.IsType<MembershipStep.Wait>(step);
         Assert.Equal(
-            DisruptionDenialReason.SetByHand,
+            DisruptionBlocker.SetByHand,
             QuorumRules.MayRestart(Of(Voter(1), Voter(2), Voter(3), Voter(8)) with { SetByHand = found }, 1).Rule
         );
     }

@@ -40,7 +40,7 @@ internal sealed class MembershipModel
 
     private IEnumerable<Member> Voters => _members.Where(m => !m.Learner);
 
-    private bool HasQuorum => Voters.Count(m => m.Up) >= EtcdClusterView.QuorumOf(Voters.Count());
+    private bool HasQuorum => Voters.Count(m => m.Up) >= ClusterView.QuorumOf(Voters.Count());
 
     /// <summary>Applies an external event to a node, such as a join, a departure or a failure.</summary>
     internal void Happen(int what, int node)
@@ -174,7 +174,7 @@ internal sealed class MembershipModel
         }
     }
 
-    private EtcdClusterView View() =>
+    private ClusterView View() =>
         new()
         {
             ClusterId = 7,
@@ -236,7 +236,7 @@ internal sealed class MembershipModel
     /// <summary>A machine is reinstalled under its old name; never so many that only quorum recovery would help.</summary>
     private void LoseData(int node)
     {
-        var spare = Voters.Count() - EtcdClusterView.QuorumOf(Voters.Count()) - Voters.Count(m => _lost.Contains(m.Id));
+        var spare = Voters.Count() - ClusterView.QuorumOf(Voters.Count()) - Voters.Count(m => _lost.Contains(m.Id));
         if (_exists[node] && _members.Find(m => m.Node == (ulong)node) is { } member && (member.Learner || spare > 0))
         {
             Replace(member with { Up = false });

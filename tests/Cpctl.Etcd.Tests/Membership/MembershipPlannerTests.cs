@@ -9,7 +9,7 @@ public sealed class MembershipPlannerTests
 {
     private static readonly ObservedMember Bootstrap = Voter(BootstrapId, leader: BootstrapId);
 
-    public static TheoryData<string, EtcdClusterView, MembershipRequests, object> Joining =>
+    public static TheoryData<string, ClusterView, MembershipRequests, object> Joining =>
         new()
         {
             { "all as wanted", Of(Voter(1), Voter(2), Voter(3)), Requests(Stays(1), Stays(2), Stays(3)), new MembershipStep.Nothing() },
@@ -83,7 +83,7 @@ public sealed class MembershipPlannerTests
             },
         };
 
-    public static TheoryData<string, EtcdClusterView, MembershipRequests, object> Leaving =>
+    public static TheoryData<string, ClusterView, MembershipRequests, object> Leaving =>
         new()
         {
             { "bootstrap still needed", Of(Voter(BootstrapId), Voter(1)), Requests(Stays(1)), new MembershipStep.Nothing() },
@@ -153,7 +153,7 @@ public sealed class MembershipPlannerTests
             { "last voter wants to leave", Of(Voter(1)), Requests(Leaves(1)), Wait("last voter") },
         };
 
-    public static TheoryData<string, EtcdClusterView, MembershipRequests, object> Moving =>
+    public static TheoryData<string, ClusterView, MembershipRequests, object> Moving =>
         new()
         {
             {
@@ -204,13 +204,13 @@ public sealed class MembershipPlannerTests
 
     [Theory]
     [MemberData(nameof(Moving), DisableDiscoveryEnumeration = true)]
-    public void Next_ANodeAtAnotherAddress_Step(string name, EtcdClusterView view, MembershipRequests requests, object expected) =>
+    public void Next_ANodeAtAnotherAddress_Step(string name, ClusterView view, MembershipRequests requests, object expected) =>
         AssertStep(name, (MembershipStep)expected, MembershipPlanner.Next(view, requests, TwoMinutes()));
 
     [Theory]
     [MemberData(nameof(Joining), DisableDiscoveryEnumeration = true)]
     [MemberData(nameof(Leaving), DisableDiscoveryEnumeration = true)]
-    public void Next_View_Step(string name, EtcdClusterView view, MembershipRequests requests, object expected) =>
+    public void Next_View_Step(string name, ClusterView view, MembershipRequests requests, object expected) =>
         AssertStep(name, (MembershipStep)expected, MembershipPlanner.Next(view, requests, Clock()));
 
     [Fact]

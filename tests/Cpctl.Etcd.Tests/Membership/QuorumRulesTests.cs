@@ -8,7 +8,7 @@ namespace Cpctl.Etcd.Tests.Membership;
 [Trait("Category", "Unit")]
 public sealed class QuorumRulesTests
 {
-    public static TheoryData<string, EtcdClusterView, bool, bool, string> Table =>
+    public static TheoryData<string, ClusterView, bool, bool, string> Table =>
         new()
         {
             // name, view, allowOutage, may member 1 restart, part of the reason
@@ -92,13 +92,13 @@ public sealed class QuorumRulesTests
                 false,
                 "authentication"
             },
-            { "nothing known", EtcdClusterView.Unknown("refused"), false, false, "no quorum" },
-            { "nothing known, outage allowed", EtcdClusterView.Unknown("refused"), true, false, "no quorum" },
+            { "nothing known", ClusterView.Unknown("refused"), false, false, "no quorum" },
+            { "nothing known, outage allowed", ClusterView.Unknown("refused"), true, false, "no quorum" },
         };
 
     [Theory]
     [MemberData(nameof(Table), DisableDiscoveryEnumeration = true)]
-    public void MayRestart_View_Decision(string name, EtcdClusterView view, bool allowOutage, bool allowed, string reason)
+    public void MayRestart_View_Decision(string name, ClusterView view, bool allowOutage, bool allowed, string reason)
     {
         var decision = QuorumRules.MayRestart(view, 1, allowOutage);
 

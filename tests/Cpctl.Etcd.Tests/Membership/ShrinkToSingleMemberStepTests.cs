@@ -9,7 +9,7 @@ public sealed class ShrinkToSingleMemberStepTests
 {
     [Fact]
     public void Next_NoMajority_Waits() =>
-        Assert.IsType<ShrinkToSingleMemberStep.Wait>(ShrinkToSingleMemberStep.Next(EtcdClusterView.Unknown("nobody"), 1));
+        Assert.IsType<ShrinkToSingleMemberStep.Wait>(ShrinkToSingleMemberStep.Next(ClusterView.Unknown("nobody"), 1));
 
     [Fact]
     public void Next_AnotherLeads_LeadershipFirst() =>
@@ -60,7 +60,7 @@ public sealed class ShrinkToSingleMemberStepTests
         Assert.Equal([1UL], members.Select(member => member.Id));
     }
 
-    private static EtcdClusterView View(ulong leader, params ObservedMember[] members) =>
+    private static ClusterView View(ulong leader, params ObservedMember[] members) =>
         new()
         {
             ClusterId = 7,

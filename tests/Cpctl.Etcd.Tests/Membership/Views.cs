@@ -14,7 +14,7 @@ internal static class Views
 
     internal static string PeerUrl(ulong id) => $"https://10.0.0.{id}:2380";
 
-    internal static EtcdClusterView Of(params ObservedMember[] members) =>
+    internal static ClusterView Of(params ObservedMember[] members) =>
         new()
         {
             ClusterId = 7,

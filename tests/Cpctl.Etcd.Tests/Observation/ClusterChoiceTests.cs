@@ -55,7 +55,7 @@ public sealed class ClusterChoiceTests
             ServesQuorumReads: true,
             null
         );
-        var view = new EtcdClusterView
+        var view = new ClusterView
         {
             ClusterId = answering,
             IsLinearizable = true,

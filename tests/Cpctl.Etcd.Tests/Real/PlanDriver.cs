@@ -59,7 +59,7 @@ internal sealed class PlanDriver(TestCluster cluster, MembershipLimits? limits =
         });
     }
 
-    private async Task TryAsync(MembershipExecutor executor, EtcdClusterView view, MembershipStep step)
+    private async Task TryAsync(MembershipExecutor executor, ClusterView view, MembershipStep step)
     {
         try
         {

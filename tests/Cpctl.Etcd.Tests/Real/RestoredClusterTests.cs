@@ -59,7 +59,7 @@ public sealed class RestoredClusterTests
             "the keys differ"
         );
         var status = await member.StatusAsync(Cancellation);
-        Assert.True(status.Revision >= content.OldRevision + RestoredDataDirectoryBuilder.Bump, $"revision {status.Revision}");
+        Assert.True(status.Revision >= content.OldRevision + RestoredDirBuilder.Bump, $"revision {status.Revision}");
         Assert.Empty(await member.AlarmsAsync(Cancellation));
         var compacted = await Assert.ThrowsAnyAsync<Xunit.Sdk.XunitException>(() =>
             restored.ClientAsync("get", "/registry/configmaps/default/c1", $"--rev={old}")
@@ -172,13 +172,13 @@ public sealed class RestoredClusterTests
         var old = (await cluster.Client("cp1").StatusAsync(Cancellation)).Revision;
         await cluster.Node("cp1").Process.TerminateAsync();
 
-        var content = Restore(cluster, snapshot, rule: new RevisionBumpOptions(RestoredDataDirectoryBuilder.Bump + 5000, RenewsKeys: true));
+        var content = Restore(cluster, snapshot, rule: new RevisionBump(RestoredDirBuilder.Bump + 5000, RenewsKeys: true));
         await StartAsync(cluster);
         var member = cluster.Client(Name);
         var all = (await member.RangeAsync("/registry/", null, 10_000, 0, Cancellation)).Values;
         Assert.Equal(content.Keys, all.Count);
         Assert.All(all, value => Assert.Equal(content.Revision, value.ModRevision));
-        Assert.Equal(content.OldRevision + RestoredDataDirectoryBuilder.Bump + 5000, content.Revision);
+        Assert.Equal(content.OldRevision + RestoredDirBuilder.Bump + 5000, content.Revision);
         await WatchIsRefusedAsync(new EtcdControl(cluster, Name), old);
 
         var written = await member.PutAsync(all[0].Key, "again"u8.ToArray(), Cancellation);
@@ -194,15 +194,15 @@ public sealed class RestoredClusterTests
         await AgreeAsync(cluster);
     }
 
-    private static RestoredDbSummary Restore(TestCluster cluster, string snapshot, string name = Name, RevisionBumpOptions? rule = null)
+    private static RestoredDbSummary Restore(TestCluster cluster, string snapshot, string name = Name, RevisionBump? rule = null)
     {
         using var file = new FileByteSource(snapshot);
         var node = cluster.Node(name);
-        return RestoredDataDirectoryBuilder.Build(
+        return RestoredDirBuilder.Build(
             file,
             node.DataDirectory,
             First(node),
-            rule ?? new RevisionBumpOptions(RestoredDataDirectoryBuilder.Bump),
+            rule ?? new RevisionBump(RestoredDirBuilder.Bump),
             (_, _) => RestoreKeyAction.Keep,
             Cancellation
         );
@@ -221,8 +221,8 @@ public sealed class RestoredClusterTests
         var first = First(node);
         var identity = MemberIdentity.First(node.Name, node.PeerUrl, epoch: 1, first.Token) with
         {
-            ClusterId = EtcdIdFormatter.ToText(first.ClusterId),
-            MemberId = EtcdIdFormatter.ToText(first.MemberId),
+            ClusterId = MemberId.ToText(first.ClusterId),
+            MemberId = MemberId.ToText(first.MemberId),
             HasStarted = true,
         };
         new DataDirectoryValidator(node.DataDirectory).Stamp(identity);

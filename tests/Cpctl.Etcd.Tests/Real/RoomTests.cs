@@ -29,7 +29,7 @@ public sealed class RoomTests
         Assert.Null(await poller.ObserveAsync(calm, hasRoom: false, Cancellation));
         Assert.True((await Assert.ThrowsAsync<EtcdException>(() => member.PutAsync("/large", tooLarge, Cancellation))).IsNoSpace);
 
-        var request = new TemporaryQuotaRequest(8 * Quota, DateTimeOffset.UnixEpoch);
+        var request = new RoomRequest(8 * Quota, DateTimeOffset.UnixEpoch);
         await member.AddRoleAsync(request.RoleName, Cancellation);
 
         // Only an alarm makes the poller ask again before its interval has passed.

@@ -23,7 +23,7 @@ internal sealed class TestCluster : IAsyncDisposable
         Release = release;
         Certificates = new Certificates(Path.Combine(_directory.FullName, "pki"));
         Pool = new EtcdClientPool(Certificates.Client);
-        Observer = new EtcdClusterObserver(Pool);
+        Observer = new ClusterObserver(Pool);
     }
 
     internal EtcdRelease Release { get; }
@@ -32,7 +32,7 @@ internal sealed class TestCluster : IAsyncDisposable
 
     internal EtcdClientPool Pool { get; }
 
-    internal EtcdClusterObserver Observer { get; }
+    internal ClusterObserver Observer { get; }
 
     internal IReadOnlyCollection<string> Endpoints => [.. _members.Values.Select(m => m.ClientUrl)];
 
@@ -89,7 +89,7 @@ internal sealed class TestCluster : IAsyncDisposable
 
     internal EtcdMemberClient Client(string name) => Pool.At(Node(name).ClientUrl);
 
-    internal Task<EtcdClusterView> ObserveAsync() => Observer.ObserveAsync(Endpoints, Cancellation);
+    internal Task<ClusterView> ObserveAsync() => Observer.ObserveAsync(Endpoints, Cancellation);
 
     internal Task ServingAsync(TestMember member) => Eventually.TrueAsync($"{member.Name} serves", StartTimeout, async () =>
         {

@@ -110,11 +110,11 @@ public sealed class WholeLogTests
         var first = new RestoredMember(node.Name, node.PeerUrl, $"another-cluster-{name}");
         using (var database = new FileByteSource(new DataDirectoryValidator(copy).Database))
         {
-            RestoredDataDirectoryBuilder.Build(
+            RestoredDirBuilder.Build(
                 database,
                 node.DataDirectory,
                 first,
-                new RevisionBumpOptions(RestoredDataDirectoryBuilder.Bump),
+                new RevisionBump(RestoredDirBuilder.Bump),
                 (_, _) => RestoreKeyAction.Keep,
                 Cancellation
             );
@@ -122,8 +122,8 @@ public sealed class WholeLogTests
 
         var identity = MemberIdentity.First(node.Name, node.PeerUrl, epoch: 2, first.Token) with
         {
-            ClusterId = EtcdIdFormatter.ToText(first.ClusterId),
-            MemberId = EtcdIdFormatter.ToText(first.MemberId),
+            ClusterId = MemberId.ToText(first.ClusterId),
+            MemberId = MemberId.ToText(first.MemberId),
             HasStarted = true,
         };
         new DataDirectoryValidator(node.DataDirectory).Stamp(identity);

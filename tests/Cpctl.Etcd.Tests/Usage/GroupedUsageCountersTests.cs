@@ -15,7 +15,7 @@ public sealed class GroupedUsageCountersTests
     {
         var groups = new GroupedUsageCounters();
 
-        var index = groups.IndexOf(Encoding.UTF8.GetBytes(key), LastFieldManagerParser.Unknown);
+        var index = groups.IndexOf(Encoding.UTF8.GetBytes(key), StoredWriter.Unknown);
 
         Assert.Equal((resource, space), (groups.All[index].Resource, groups.All[index].Namespace));
     }

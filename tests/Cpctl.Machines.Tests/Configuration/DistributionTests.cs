@@ -34,7 +34,7 @@ public sealed class DistributionTests : IDisposable
     [InlineData("v2.2.0", 3, "[plugins.'io.containerd.grpc.v1.cri']\nstream_server_port = '1'", null)]
     public Task Containerd_ConfigForAVersionOfTheFormat_AppliesOnlyWhereItIsRead(string release, int version, string config, string? reason)
     {
-        _machine.Write(ContainerdConfigMerger.Path, $"version = {version}");
+        _machine.Write(ContainerdConfig.Path, $"version = {version}");
         return GiveAsync(release, "", config, reason);
     }
 
@@ -48,7 +48,7 @@ public sealed class DistributionTests : IDisposable
     [InlineData("v2.1.4", "version = 3\n[plugins.'io.containerd.cri.v1.images'.pinned_images]\nsandbox = 'other'", "overrides")]
     public Task Containerd_Imports_AppliesUnlessOneOverridesASetting(string release, string imported, string? reason)
     {
-        _machine.Write(ContainerdConfigMerger.Path, "version = 2\nimports = ['/etc/containerd/conf.d/*.toml', '/etc/none/*.toml']");
+        _machine.Write(ContainerdConfig.Path, "version = 2\nimports = ['/etc/containerd/conf.d/*.toml', '/etc/none/*.toml']");
         _machine.Write("/etc/containerd/conf.d/a.toml", imported);
         _machine.Write("/etc/containerd/more/b.inc", OldSandbox + "'other'");
         return GiveAsync(release, "", config: null, reason);

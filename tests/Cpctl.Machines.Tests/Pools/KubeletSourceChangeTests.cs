@@ -26,7 +26,7 @@ public sealed class KubeletSourceChangeTests
     public void Next_PackageFailsOnTheFirstNode_EveryNodeKeepsItsImage()
     {
         var cluster = Cluster("proven", KubeletSourceSpec.PackageType);
-        Assert.Equal("AssignMachineConfig w1", Next(cluster));
+        Assert.Equal("SetMachine w1", Next(cluster));
 
         ReportMachine(cluster, _nodes[0], MachinePhases.Failed);
 
@@ -39,7 +39,7 @@ public sealed class KubeletSourceChangeTests
         var cluster = Cluster("proven", KubeletSourceSpec.PackageType);
         Array.ForEach(_nodes, node => ReportMachine(cluster, node, MachinePhases.Applied));
 
-        Assert.Equal("AssignKubeletSettings w1", Next(cluster));
+        Assert.Equal("SetKubelet w1", Next(cluster));
     }
 
     [Fact]
@@ -48,9 +48,9 @@ public sealed class KubeletSourceChangeTests
         Assert.Equal("", Next(Waves.Cluster("refused")));
         Assert.Equal("BeginDrain w1", Next(Waves.Cluster()));
 
-        _nodes[0].Spec.Drain = new() { State = NodeDrainProgress.Done };
+        _nodes[0].Spec.Drain = new() { State = NodeDrain.Done };
 
-        Assert.Equal("AssignKubeletSettings w1", Next(Waves.Cluster()));
+        Assert.Equal("SetKubelet w1", Next(Waves.Cluster()));
     }
 
     [Fact]
@@ -58,11 +58,11 @@ public sealed class KubeletSourceChangeTests
     {
         foreach (var node in _nodes)
         {
-            node.Metadata.Annotations = new Dictionary<string, string> { [NodePoolKubeletOverrides.RestoredAnnotation] = "true" };
+            node.Metadata.Annotations = new Dictionary<string, string> { [PoolKubelet.RestoredAnnotation] = "true" };
             node.Status!.PoolKubeletId = "newer";
         }
 
-        Assert.Equal("AssignKubeletSettings w1", Next(Cluster("proven", KubeletSourceSpec.ImageType)));
+        Assert.Equal("SetKubelet w1", Next(Cluster("proven", KubeletSourceSpec.ImageType)));
     }
 
     private static ControlPlane Cluster(string state, string type, string? image = null)
@@ -78,20 +78,20 @@ public sealed class KubeletSourceChangeTests
     private static ControlPlaneNode FromImage(string name)
     {
         var node = Waves.Worker(name);
-        node.Spec.PoolKubelet = NodePoolKubeletOverrides.Write(
+        node.Spec.PoolKubelet = PoolKubelet.Write(
             new()
             {
                 Source = new() { Type = KubeletSourceSpec.ImageType, Image = Image },
             }
         );
-        node.Status!.PoolKubeletId = NodePoolKubeletOverrides.IdOf(node.Spec.PoolKubelet);
+        node.Status!.PoolKubeletId = PoolKubelet.IdOf(node.Spec.PoolKubelet);
         node.Status.Kubelet = new() { Image = Image };
         return node;
     }
 
     private static void ReportMachine(ControlPlane cluster, ControlPlaneNode node, string phase)
     {
-        var machine = PoolMachineConfig.Of(NodePoolRolloutState.Unpooled, cluster, new Dictionary<string, Secret>());
+        var machine = PoolMachineConfig.Of(PoolRollouts.Unpooled, cluster, new Dictionary<string, Secret>());
         node.Spec.PoolMachine = machine.Configuration.Assign(node, [], Guid.Empty);
         node.Status!.Machine = new() { Id = machine.Configuration.Id, Phase = phase };
     }
@@ -99,14 +99,7 @@ public sealed class KubeletSourceChangeTests
     private string Next(ControlPlane cluster)
     {
         KubeNode[] kubeNodes = [Waves.Node("w1"), Waves.Node("w2")];
-        var view = NodePoolRolloutState.Of(
-            NodePoolRolloutState.Unpooled,
-            cluster,
-            _nodes,
-            kubeNodes,
-            new Dictionary<string, Secret>(),
-            Waves.Now
-        );
+        var view = PoolRollouts.Of(PoolRollouts.Unpooled, cluster, _nodes, kubeNodes, new Dictionary<string, Secret>(), Waves.Now);
         var changes = NodeChangePlanner.Next(
             cluster,
             [view],

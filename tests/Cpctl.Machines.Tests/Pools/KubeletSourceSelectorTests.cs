@@ -32,7 +32,7 @@ public sealed class KubeletSourceSelectorTests
         );
 
         Assert.Equal(image, given?.Source?.Image);
-        Assert.Equal(image is null, NodePoolKubeletOverrides.Write(given) is null);
+        Assert.Equal(image is null, PoolKubelet.Write(given) is null);
     }
 
     [Theory]
@@ -55,7 +55,7 @@ public sealed class KubeletSourceSelectorTests
     [Fact]
     public void Render_KubeletFromAnImage_HasTheFilesOfItsOwnVersion()
     {
-        var pool = NodePoolKubeletOverrides.Read(NodePoolKubeletOverrides.Write(Kubelet("registry.k8s.io/kubelet:v1.20.2")))!;
+        var pool = PoolKubelet.Read(PoolKubelet.Write(Kubelet("registry.k8s.io/kubelet:v1.20.2")))!;
         var next = TestSpecs.Spec() with
         {
             Version = "v1.30.0",

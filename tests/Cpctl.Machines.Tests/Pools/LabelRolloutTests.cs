@@ -10,12 +10,12 @@ namespace Cpctl.Machines.Tests.Pools;
 public sealed class LabelRolloutTests
 {
     [Theory]
-    [InlineData("proven", "bare bare bare", "AssignSettingsToNodes w2 w3")]
-    [InlineData("proven", "tainted bare bare bare", "AssignSettingsToNodes w4")]
+    [InlineData("proven", "bare bare bare", "Assign w2 w3")]
+    [InlineData("proven", "tainted bare bare bare", "Assign w4")]
     [InlineData("proven", "tainted-down bare", "RolloutWaiting w2")]
-    [InlineData("proven", "tainted-off bare bare", "AssignSettingsToNodes w3")]
-    [InlineData("proven", "tainted-down tainted-down tainted bare", "AssignSettingsToNodes")]
-    [InlineData("proven", "tainted-down bare-down", "AssignSettingsToNodes")]
+    [InlineData("proven", "tainted-off bare bare", "Assign w3")]
+    [InlineData("proven", "tainted-down tainted-down tainted bare", "Assign")]
+    [InlineData("proven", "tainted-down bare-down", "Assign")]
     [InlineData("paused", "tainted bare bare-joining", "RolloutPaused w2")]
     [InlineData("refused", "bare bare", "RolloutWaiting w1 w2")]
     [InlineData("paused", "tainted tainted-down", "RolloutComplete")]

@@ -77,7 +77,7 @@ public sealed class MachineRolloutTests
         await PutPoolAsync($"{Motd}\ndrain: {{timeout: 10s}}");
 
         await ReportAsync("w1", RebootRequired);
-        Assert.Equal((true, NodeDrainProgress.Evicting), (IsCordoned("w1"), Spec("w1").Drain!.State));
+        Assert.Equal((true, NodeDrain.Evicting), (IsCordoned("w1"), Spec("w1").Drain!.State));
 
         _cluster.Time.Advance(TimeSpan.FromSeconds(10));
         await SettleAsync();
@@ -86,7 +86,7 @@ public sealed class MachineRolloutTests
 
         await _cluster.Kubernetes.DeleteAsync(ResourceTypes.Pods, "default", "guarded", TestContext.Current.CancellationToken);
         await ReportAsync("w1", Verifying);
-        Assert.Equal((true, NodeDrainProgress.Done), (IsCordoned("w1"), Spec("w1").Drain!.State));
+        Assert.Equal((true, NodeDrain.Done), (IsCordoned("w1"), Spec("w1").Drain!.State));
         Assert.Null(Spec("w2").PoolMachine);
 
         await ReportAsync("w1", Applied, status => status.Rebooted = Spec("w1").Reboot!.Id);
@@ -303,7 +303,7 @@ public sealed class MachineRolloutTests
                 && MachineConfigProgress.IsUnderWay(_cluster.Node(name))
             ),
         ];
-        Assert.All(names, name => Assert.Equal((true, NodeDrainProgress.Done), (IsCordoned(name), Spec(name).Drain?.State)));
+        Assert.All(names, name => Assert.Equal((true, NodeDrain.Done), (IsCordoned(name), Spec(name).Drain?.State)));
         return names;
     }
 

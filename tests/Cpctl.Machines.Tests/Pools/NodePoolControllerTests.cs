@@ -137,7 +137,7 @@ public sealed class NodePoolControllerTests
         {
             var now = node.Status!.LastHeartbeat = _cluster.Time.GetUtcNow();
             (node.Status.RegistriesId, node.Status.Diagnostics) = (
-                RegistrySettingsRollout.IdOf("[]"),
+                RegistryRollout.IdOf("[]"),
                 new() { ReportedAt = now, ObservedAt = now }
             );
             _cluster.Kubernetes.Put(ResourceTypes.ControlPlaneNodes, node);
@@ -145,7 +145,7 @@ public sealed class NodePoolControllerTests
 
         var secret = new Secret
         {
-            Metadata = new() { Name = RegistrySettingsRollout.CredentialsSecret, Namespace = "cpctl-system" },
+            Metadata = new() { Name = RegistryRollout.CredentialsSecret, Namespace = "cpctl-system" },
         };
         _cluster.Kubernetes.Put(ResourceTypes.Secrets, secret);
         _cluster.Progress.Waves.Publish(BatchRolloutControllerKind.AddOns, []);
@@ -325,7 +325,7 @@ public sealed class NodePoolControllerTests
             _cluster.Node(name) with
             {
                 Status = failure is null
-                    ? new ControlPlaneNodeStatus { Phase = AgentPhases.Ready, PoolKubeletId = NodePoolKubeletOverrides.IdOf(Given(name)) }
+                    ? new ControlPlaneNodeStatus { Phase = AgentPhases.Ready, PoolKubeletId = PoolKubelet.IdOf(Given(name)) }
                     : new ControlPlaneNodeStatus { Phase = AgentPhases.Failed, FailureReason = failure },
             }
         );

@@ -15,8 +15,8 @@ public sealed class StagedKubeletRolloutTests
 
     [Theory]
     [InlineData(Name, "w1 w2", "v1.29.0", "BeginDrain w1")]
-    [InlineData(Name, "w1 w2", "v1.30.1", "AssignMachineConfig w1")]
-    [InlineData(Name, "w2", "v1.29.0", "AssignMachineConfig w1")] // w1 keeps its kubelet, so it is not drained
+    [InlineData(Name, "w1 w2", "v1.30.1", "SetMachine w1")]
+    [InlineData(Name, "w2", "v1.29.0", "SetMachine w1")] // w1 keeps its kubelet, so it is not drained
     [InlineData(Name, "", "v1.29.0", "")]
     [InlineData("v1.31.0-20300101T000000Z", "w1 w2", "v1.29.0", "")] // spec.version has returned
     [InlineData("../kubelet", "w1 w2", "v1.29.0", "")]
@@ -25,7 +25,7 @@ public sealed class StagedKubeletRolloutTests
         Stage(name, staged);
 
         Assert.Equal(expected, Next(running));
-        Assert.Equal(expected.Length > 0, NodePoolRolloutState.IsUnpooledManaged(_cluster, _nodes));
+        Assert.Equal(expected.Length > 0, PoolRollouts.IsUnpooledManaged(_cluster, _nodes));
     }
 
     [Fact]
@@ -56,14 +56,7 @@ public sealed class StagedKubeletRolloutTests
     private string Next(string running)
     {
         KubeNode[] kubeNodes = [Waves.Node("w1", running), Waves.Node("w2", running)];
-        var view = NodePoolRolloutState.Of(
-            NodePoolRolloutState.Unpooled,
-            _cluster,
-            _nodes,
-            kubeNodes,
-            new Dictionary<string, Secret>(),
-            Waves.Now
-        );
+        var view = PoolRollouts.Of(PoolRollouts.Unpooled, _cluster, _nodes, kubeNodes, new Dictionary<string, Secret>(), Waves.Now);
         var workers = WorkerSettingsRollout.Of(_cluster, [], [], [], Waves.Now);
         var changes = NodeChangePlanner.Next(_cluster, [view], workers, _nodes, kubeNodes, Waves.Now);
         return string.Join(", ", changes.Select(change => $"{change.GetType().Name} {change.Node.Metadata.Name}"));

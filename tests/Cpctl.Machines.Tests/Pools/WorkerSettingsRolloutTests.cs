@@ -14,17 +14,17 @@ public sealed class WorkerSettingsRolloutTests
     private static readonly string Settings = WorkerSettings.Write(Waves.Cluster().Spec, "");
 
     [Theory]
-    [InlineData("g1 old; g2 old; w1 old", "AssignSettingsToNodes g1")]
+    [InlineData("g1 old; g2 old; w1 old", "Assign g1")]
     [InlineData("g1 given; g2 old; w1 old", "RolloutWaiting")]
-    [InlineData("g1 new; g2 old; g3 old; g4 old; w1 old; w2 old", "AssignSettingsToNodes w1, g2, g3")]
-    [InlineData("g1 new; g2 given; g3 old; g4 old", "AssignSettingsToNodes g3")]
+    [InlineData("g1 new; g2 old; g3 old; g4 old; w1 old; w2 old", "Assign w1, g2, g3")]
+    [InlineData("g1 new; g2 given; g3 old; g4 old", "Assign g3")]
     [InlineData("g1 new; g2 failed; w1 old", "RolloutFailed")]
     [InlineData("g1 corrected; w1 old", "RolloutWaiting")]
     [InlineData("g1 new silent; w1 old", "RolloutWaiting")]
-    [InlineData("g1 old silent; w1 old", "AssignSettingsToNodes w1")]
+    [InlineData("g1 old silent; w1 old", "Assign w1")]
     [InlineData("g1 old silent; w1 new", "RolloutWaiting")]
     [InlineData("g1 earlier; w1 new", "RolloutWaiting")]
-    [InlineData("g1 earlier silent; w1 old", "AssignSettingsToNodes w1")]
+    [InlineData("g1 earlier silent; w1 old", "Assign w1")]
     [InlineData("w1 new; w2 old rebooting; w3 old", "RolloutWaiting")]
     [InlineData("g1 new; w1 new", "RolloutComplete")]
     public void Of_ProvenSpec_ReachesOneWorkerAndThenBatches(string workers, string expected) =>
@@ -40,7 +40,7 @@ public sealed class WorkerSettingsRolloutTests
 
     [Theory]
     [InlineData(1, "RolloutWaiting")]
-    [InlineData(2, "AssignSettingsToNodes w1")]
+    [InlineData(2, "Assign w1")]
     public void Of_ControlPlaneNode_GoesBeforeEveryWorker(int committed, string expected)
     {
         var node = Waves.Worker("cp1");
@@ -51,14 +51,14 @@ public sealed class WorkerSettingsRolloutTests
 
     [Theory]
     [InlineData(90, "w1 failed silent; w2 old", "RolloutFailed")]
-    [InlineData(1, "w1 failed silent; w2 old", "AssignSettingsToNodes w2")]
-    [InlineData(1, "w1 corrected silent; w2 new; w3 old", "AssignSettingsToNodes w3")]
+    [InlineData(1, "w1 failed silent; w2 old", "Assign w2")]
+    [InlineData(1, "w1 corrected silent; w2 new; w3 old", "Assign w3")]
     [InlineData(1, "w1 given silent; w2 old", "RolloutWaiting")]
     public void Of_Retry_PassesOverAWorkerThatFailedAndWentOff(int minutesAgo, string workers, string expected) =>
         Assert.Equal(expected, Text(Wave(Waves.Retried(minutesAgo), Workers(workers)).Step));
 
     [Theory]
-    [InlineData("cp1 w1", "AssignSettingsToNodes w2")]
+    [InlineData("cp1 w1", "Assign w2")]
     [InlineData("w1", "RolloutWaiting")]
     public void Of_WorkerWithoutANetwork_IsHealthyOnlyIfTheControlPlaneHasNone(string without, string expected)
     {
@@ -144,7 +144,5 @@ public sealed class WorkerSettingsRolloutTests
     }
 
     private static string Text(BatchRolloutStep step) =>
-        step is BatchRolloutStep.AssignSettingsToNodes give
-            ? $"AssignSettingsToNodes {string.Join(", ", give.Nodes)}"
-            : step.GetType().Name;
+        step is BatchRolloutStep.Assign give ? $"Assign {string.Join(", ", give.Nodes)}" : step.GetType().Name;
 }

@@ -39,7 +39,7 @@ public sealed class DesiredFileListBuilderTests
 
     [Fact]
     public void Of_TwoSettingsForOneFile_IsRefused() =>
-        Assert.Throws<MachineConfigException>(() =>
+        Assert.Throws<MachineException>(() =>
             DesiredFileListBuilder.Of(ConfigurationOf($"{Time}\nfiles: [{{path: /etc/chrony/chrony.conf, content: a}}]"), _ => "")
         );
 }

@@ -48,7 +48,7 @@ public sealed class MachineServiceStateStoreTests : IDisposable
         AtomicFile.Write(Paths.MachineRequestFile, "x", FileModes.Secret);
         _machine.Boot();
 
-        var request = MachineServiceStateStore.Request(Paths, new NodeFileRepairer(Paths, _machine.Time, _machine.Log.Add));
+        var request = MachineServiceStateStore.Request(Paths, new FileRepair(Paths, _machine.Time, _machine.Log.Add));
         Assert.Equal((configuration.Id, null), (request?.Configuration.Id, request?.Reboot));
 
         await _machine.GiveAsync(new());

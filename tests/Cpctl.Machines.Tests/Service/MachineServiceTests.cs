@@ -44,7 +44,7 @@ public sealed class MachineServiceTests : IDisposable
         Assert.Null(await _machine.ReleaseAsync());
 
         Assert.Equal(before, _machine.Everything);
-        Assert.Equal([SystemctlClient.Containerd], _machine.Restarts);
+        Assert.Equal([Systemd.Containerd], _machine.Restarts);
         Assert.Equal(Password, _machine.Read("/var/lib/cpctl/machine/replaced/etc/shipper/token"));
     }
 
@@ -58,7 +58,7 @@ public sealed class MachineServiceTests : IDisposable
         Assert.Equal("new", _machine.Read(StagedKubelet.Installed));
         Assert.Equal(Failed, await _machine.WaitAsync(TestMachine.VerifyTimeout));
         Assert.Equal("old", _machine.Read(StagedKubelet.Installed));
-        Assert.Equal([SystemctlClient.Kubelet, SystemctlClient.Kubelet], _machine.Restarts);
+        Assert.Equal([Systemd.Kubelet, Systemd.Kubelet], _machine.Restarts);
 
         await _machine.GiveAsync(MachineConfiguration.Of(new(), null, ["retry"], Staged));
         Assert.Equal(Applied, await _machine.ConfirmAsync());
@@ -106,7 +106,7 @@ public sealed class MachineServiceTests : IDisposable
         Assert.Equal(Password, _machine.Read("/etc/shipper/token"));
         Assert.Equal(FileModes.Secret, File.GetUnixFileMode(_machine.Paths.At("/etc/shipper/token")));
         Assert.Equal(("1.20.2-1.1", true), _machine.Kubelet);
-        Assert.Equal([SystemctlClient.Containerd, SystemctlClient.Kubelet, "shipper.service"], _machine.Restarts);
+        Assert.Equal([Systemd.Containerd, Systemd.Kubelet, "shipper.service"], _machine.Restarts);
 
         await _machine.GiveAsync(new());
         Assert.Equal(Applied, await _machine.ConfirmAsync());
@@ -132,13 +132,13 @@ public sealed class MachineServiceTests : IDisposable
         {
             Assert.Equal(Verifying, await machine.GiveAsync(ConfigurationOf(OfEachKind, package: "1.20.2")));
             var everything = machine.Everything;
-            Assert.Contains(SystemctlClient.Containerd, machine.Restarts);
+            Assert.Contains(Systemd.Containerd, machine.Restarts);
             machine.Restarts.Clear();
 
             Assert.Equal(Failed, await machine.WaitAsync(TestMachine.VerifyTimeout));
 
             Assert.Equal(before, machine.Everything);
-            Assert.Equal([SystemctlClient.Containerd, SystemctlClient.Kubelet], machine.Restarts.Distinct().Order());
+            Assert.Equal([Systemd.Containerd, Systemd.Kubelet], machine.Restarts.Distinct().Order());
             return everything;
         }
     }
@@ -153,7 +153,7 @@ public sealed class MachineServiceTests : IDisposable
     public async Task Configuration_ThatTheMachineDoesNotTake_GivesWayToTheLastGoodOne(string bad, string? package, string reason)
     {
         _machine.Fails = unit =>
-            unit == SystemctlClient.Containerd && _machine.Read(ContainerdConfigMerger.Path)!.Contains('7', StringComparison.Ordinal);
+            unit == Systemd.Containerd && _machine.Read(ContainerdConfig.Path)!.Contains('7', StringComparison.Ordinal);
         await _machine.GiveAsync(ConfigurationOf(OfEachKind));
         await _machine.ConfirmAsync();
         var good = _machine.Everything;

@@ -11,7 +11,7 @@ public sealed class MachineStepPlannerTests
     private static readonly DateTimeOffset Now = new(2026, 1, 1, 12, 0, 0, TimeSpan.Zero);
     private static readonly TimeSpan Since = TimeSpan.FromSeconds(100);
 
-    private static readonly Gen<(MachineServiceState State, MachineServiceRequest Request, TimeSpan Uptime)> Any = Gen.Select(
+    private static readonly Gen<(MachineState State, MachineServiceRequest Request, TimeSpan Uptime)> Any = Gen.Select(
         Gen.OneOf(Applying, RebootRequired, Verifying, Applied, FallingBack, Failed),
         Gen.Bool,
         Gen.OneOf("a", "b"),
@@ -20,7 +20,7 @@ public sealed class MachineStepPlannerTests
         Gen.Int[100, 220],
         (phase, booted, wanted, reboot, confirmed, uptime) =>
             (
-                new MachineServiceState
+                new MachineState
                 {
                     Target = new() { Id = "a" },
                     Phase = phase,
@@ -75,7 +75,7 @@ public sealed class MachineStepPlannerTests
     public void Next_ApprovalOfSomeAge_ActsOnlyWhileItIsValid(int? seconds, bool acts)
     {
         DateTimeOffset? at = seconds is { } age ? Now.AddSeconds(-age) : null;
-        var state = new MachineServiceState { Boot = "boot" };
+        var state = new MachineState { Boot = "boot" };
 
         var reboot = MachineStepPlanner.Next(state, new() { Reboot = "r", RebootApprovedAt = at }, "boot", Since, Now);
         var begin = MachineStepPlanner.Next(

@@ -77,7 +77,7 @@ public sealed class OsUpdateInstallerTests : IDisposable
         await _apt.InstallAsync("containerd");
         await _apt.PublishAsync(TestApt.Stable, "containerd", "2");
         await ConfigureAsync("All");
-        _machine.Fails = unit => unit == SystemctlClient.Containerd;
+        _machine.Fails = unit => unit == Systemd.Containerd;
 
         Assert.Equal(Failed, await UpdateAsync());
         await _apt.PublishAsync(TestApt.Security, "containerd", "3");
@@ -109,7 +109,7 @@ public sealed class OsUpdateInstallerTests : IDisposable
         await _apt.InstallAsync("containerd");
         await _apt.PublishAsync(TestApt.Stable, "containerd", "2");
         await ConfigureAsync("All");
-        _machine.Fails = unit => unit == SystemctlClient.Containerd;
+        _machine.Fails = unit => unit == Systemd.Containerd;
         Assert.Equal(Failed, await UpdateAsync());
         await File.WriteAllTextAsync(_apt.At("var/lib/dpkg/updates/0000"), "", TestContext.Current.CancellationToken);
         await _apt.PublishAsync(TestApt.Security, "containerd", "3");

@@ -12,5 +12,5 @@ public sealed class CgroupsTests
     [InlineData("1:name=systemd:/user.slice/user-0.slice/session-3.scope", null)]
     [InlineData("0::/", null)]
     public void ServiceOf_AProcess_IsTheLastPartOfItsPath(string lines, string? expected) =>
-        Assert.Equal(expected, CgroupControllerReader.ServiceOf(lines.Split('|')));
+        Assert.Equal(expected, Cgroups.ServiceOf(lines.Split('|')));
 }

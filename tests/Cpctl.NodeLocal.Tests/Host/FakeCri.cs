@@ -3,7 +3,7 @@ using Cpctl.NodeLocal.Cri;
 namespace Cpctl.NodeLocal.Tests.Host;
 
 /// <summary>A container runtime with a list of images, in which nothing runs unless a test says so.</summary>
-internal sealed class FakeCri : ICriClient
+internal sealed class FakeCri : ICri
 {
     public string Name { get; set; } = "containerd";
 

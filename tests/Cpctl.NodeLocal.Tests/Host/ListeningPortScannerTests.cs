@@ -19,7 +19,7 @@ public sealed class ListeningPortScannerTests
             "   0: 0100007F:192B 00000000:0000 0A 00000000:00000000 00:00000000 00000000     0        0 4711 1 0000 100 0 0 10 0",
             "   1: 0100007F:8000 0100007F:192B 01 00000000:00000000 00:00000000 00000000     0        0 4712 1 0000 100 0 0 10 0",
         ];
-        Assert.Equal([(6443, "4711")], TcpListenerTableReader.Parse(table).Select(socket => (socket.Port, socket.Inode)));
+        Assert.Equal([(6443, "4711")], TcpListeners.Parse(table).Select(socket => (socket.Port, socket.Inode)));
     }
 
     [Fact]
@@ -52,9 +52,7 @@ public sealed class ListeningPortScannerTests
                         """
                     ),
                     input =>
-                        Assert.All(TcpListenerTableReader.Parse(Encoding.UTF8.GetString(input).Split('\n')), socket =>
-                            Assert.NotNull(socket.Inode)
-                        )
+                        Assert.All(TcpListeners.Parse(Encoding.UTF8.GetString(input).Split('\n')), socket => Assert.NotNull(socket.Inode))
                 ),
             ],
             0,

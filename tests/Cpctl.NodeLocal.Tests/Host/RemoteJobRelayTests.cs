@@ -13,7 +13,7 @@ public sealed class RemoteJobRelayTests
         using var node = new TemporaryNode();
         var (host, run) = (new FakeHost { Errors = { ["test"] = "exit code 1" } }, new RemoteJobPaths(node.Paths, "0123456789abcdef"));
         var image = new Dictionary<string, string>(StringComparer.Ordinal) { ["cpctl"] = TemporaryNode.Write(node.Paths.At("cpctl")) };
-        var relay = new RemoteJobRelay(new NodeCommandDependencies(TimeProvider.System, host, node.Paths), run);
+        var relay = new RemoteJobRelay(new NodeServices(TimeProvider.System, host, node.Paths), run);
 
         var error = await Assert.ThrowsAsync<CpctlException>(() => relay.StartUnitAsync(image, TestContext.Current.CancellationToken));
 

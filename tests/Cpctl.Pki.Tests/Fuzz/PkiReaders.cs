@@ -32,7 +32,7 @@ internal sealed class PkiReaders : IDisposable
         _sealing = SealingKey.LoadOrCreate(_node.Paths);
     }
 
-    private ClusterKeySet Signers => _node.Signers;
+    private SignerSet Signers => _node.Signers;
 
     private DateTimeOffset Now => _node.Time.GetUtcNow();
 
@@ -69,13 +69,10 @@ internal sealed class PkiReaders : IDisposable
         };
         return
         [
-            new(
-                "certificates of a file",
-                [.. pairs, .. FuzzedReader.Texts(kubeconfig, YamlJsonConverter.Read(kubeconfig)!.ToJsonString())],
-                input =>
-                    Assert.NotNull(
-                        new PkiFileInspector(Now, CaBundleParser.Read(authority.CertificatePem)).Inspect(Write("inspected.crt", input))
-                    )
+            new("certificates of a file", [.. pairs, .. FuzzedReader.Texts(kubeconfig, Yaml.Read(kubeconfig)!.ToJsonString())], input =>
+                Assert.NotNull(
+                    new PkiFileInspector(Now, AuthorityBundle.Read(authority.CertificatePem)).Inspect(Write("inspected.crt", input))
+                )
             )
             {
                 IsSlow = true,
@@ -91,7 +88,7 @@ internal sealed class PkiReaders : IDisposable
             new(
                 "signers on disk",
                 [FuzzSeed.Of(Signers.ToJson())],
-                input => ClusterKeySet.FromJson(input).ToJson(),
+                input => SignerSet.FromJson(input).ToJson(),
                 typeof(CryptographicException)
             ),
             new(
@@ -147,9 +144,7 @@ internal sealed class PkiReaders : IDisposable
             ),
             new(
                 "cluster-info",
-                FuzzedReader.Texts(
-                    ClusterInfoConfigMap.Of("kubernetes", "lb:6443", authority.CertificatePem, Signers.ClusterId).ToJsonString()
-                ),
+                FuzzedReader.Texts(ClusterInfo.Of("kubernetes", "lb:6443", authority.CertificatePem, Signers.ClusterId).ToJsonString()),
                 UseClusterInfo
             ),
             new(
@@ -169,7 +164,7 @@ internal sealed class PkiReaders : IDisposable
                 IsSlow = true,
             },
             new("pin", FuzzedReader.Texts(authority.Pin.Value), input =>
-                _ = CaPublicKeyPin.TryParse(Text(input), out var pin) ? pin.Value : ""
+                _ = AuthorityPin.TryParse(Text(input), out var pin) ? pin.Value : ""
             ),
         ];
     }
@@ -193,11 +188,11 @@ internal sealed class PkiReaders : IDisposable
 
     private static void UseClusterInfo(byte[] input)
     {
-        var wanted = ClusterInfoConfigMap.Of("kubernetes", "other:6443", "-----BEGIN CERTIFICATE-----", Guid.Empty);
+        var wanted = ClusterInfo.Of("kubernetes", "other:6443", "-----BEGIN CERTIFICATE-----", Guid.Empty);
         try
         {
             if (JsonSerializer.Deserialize(input, ApiJson.Default.ConfigMap) is { Metadata: not null } info)
-                _ = ClusterInfoConfigMap.Repair(info, wanted, ownAuthorities: false);
+                _ = ClusterInfo.Repair(info, wanted, ownAuthorities: false);
         }
         catch (JsonException)
         {
@@ -230,7 +225,7 @@ internal sealed class PkiReaders : IDisposable
 
     private void UseCertificate(byte[] input)
     {
-        foreach (var certificate in CaBundleParser.Read(Text(input)))
+        foreach (var certificate in AuthorityBundle.Read(Text(input)))
         {
             _ = CertificateSummary.Of(certificate, TimeSpan.FromDays(30));
             _ = CertificateDefectFinder.Of(certificate, "a", Now).ToList();
@@ -244,7 +239,7 @@ internal sealed class PkiReaders : IDisposable
     /// </summary>
     private void UseServerChain(byte[] input)
     {
-        var presented = CaBundleParser.Read(Text(input));
+        var presented = AuthorityBundle.Read(Text(input));
         if (presented.Count == 0)
             return;
         try

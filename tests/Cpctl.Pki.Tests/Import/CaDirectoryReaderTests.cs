@@ -25,7 +25,7 @@ public sealed class CaDirectoryReaderTests : IDisposable
         var import = CaDirectoryReader.Read(_directory, Now);
 
         Assert.Empty(import.Problems);
-        var signers = ClusterKeySet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, import, TimeProvider.System);
+        var signers = SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, import, TimeProvider.System);
         Assert.All(import.Authorities, pair => Assert.Equal(pair.Value.Fingerprint, signers[pair.Key].Active.Fingerprint));
         Assert.Equal(3, import.Authorities.Count);
     }

@@ -55,7 +55,7 @@ public sealed class KubeadmPkiReaderTests : IDisposable
         Assert.Equal(EncryptionProvider.Secretbox, signers.Encryption.Active.Provider);
         Assert.Contains(
             "- aescbc:\n      keys:\n      - name: key1\n",
-            EncryptionConfiguration.Render(ClusterKeySet.FromJson(signers.ToJson()).Encryption),
+            EncryptionConfiguration.Render(SignerSet.FromJson(signers.ToJson()).Encryption),
             StringComparison.Ordinal
         );
     }

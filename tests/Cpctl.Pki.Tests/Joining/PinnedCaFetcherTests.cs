@@ -14,7 +14,7 @@ public sealed class PinnedCaFetcherTests
     private static readonly PkiSettings Settings = new() { Endpoint = "localhost:6443" };
 
     // A real clock: TLS judges certificates by it.
-    private readonly ClusterKeySet _signers = ClusterKeySet.Create(Settings, TimeProvider.System);
+    private readonly SignerSet _signers = SignerSet.Create(Settings, TimeProvider.System);
 
     [Fact]
     public async Task FetchAuthority_WithTheRightPin_ReturnsTheAuthority()
@@ -63,7 +63,7 @@ public sealed class PinnedCaFetcherTests
     public async Task FetchAuthority_WhenTheAuthorityIsOnlyShown_Refuses()
     {
         // Anybody can show the authority's certificate; the server's own must be signed by it.
-        var impostor = ClusterKeySet.Create(Settings, TimeProvider.System);
+        var impostor = SignerSet.Create(Settings, TimeProvider.System);
         await using var server = await TlsServer.StartAsync(impostor, ["127.0.0.1"], shown: _signers.Cluster.Active.Certificate);
 
         var error = await Assert.ThrowsAsync<CpctlException>(() => FetchAsync(server, _signers.Cluster.Active.Pin));
@@ -129,18 +129,17 @@ public sealed class PinnedCaFetcherTests
     [InlineData("0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef", false)]
     [InlineData("sha256:0123", false)]
     [InlineData("", false)]
-    public void TryParse_OfPin_TakesKubeadmsForm(string text, bool expected) =>
-        Assert.Equal(expected, CaPublicKeyPin.TryParse(text, out _));
+    public void TryParse_OfPin_TakesKubeadmsForm(string text, bool expected) => Assert.Equal(expected, AuthorityPin.TryParse(text, out _));
 
     [Fact]
     public void ParseOrNull_OfAnOption_IsItsPinOrNone()
     {
         var text = "sha256:" + new string('a', 64);
 
-        Assert.Equal(text, CaPublicKeyPin.ParseOrNull(text)?.Value);
-        Assert.Null(CaPublicKeyPin.ParseOrNull(null));
+        Assert.Equal(text, AuthorityPin.ParseOrNull(text)?.Value);
+        Assert.Null(AuthorityPin.ParseOrNull(null));
     }
 
-    private static Task<X509Certificate2> FetchAsync(TlsServer server, CaPublicKeyPin pin) =>
+    private static Task<X509Certificate2> FetchAsync(TlsServer server, AuthorityPin pin) =>
         PinnedCaFetcher.FetchAuthorityAsync("127.0.0.1", server.Port, pin, TimeSpan.FromSeconds(20), TestContext.Current.CancellationToken);
 }

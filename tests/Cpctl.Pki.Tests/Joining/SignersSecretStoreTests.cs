@@ -149,10 +149,10 @@ public sealed class SignersSecretStoreTests : IDisposable
     public async Task TryOpen_AGenerationBehind_TakesWhatWasSignedByWhoHeldIt()
     {
         await PutBothAsync();
-        var line = new CaRotationStrategy(RotationTargetNames.Cluster, CaKind.Cluster);
+        var line = new CaRotationStrategy(RotationName.Cluster, CaKind.Cluster);
         var own = _node.Signers;
         foreach (
-            var next in new Func<ClusterKeySet, ClusterKeySet>[]
+            var next in new Func<SignerSet, SignerSet>[]
             {
                 s => line.Publish(s, CaKeyPair.Create(CaKind.Cluster, KeyAlgorithm.EcdsaP256, TimeSpan.FromDays(1), _node.Time)),
                 line.Activate,
@@ -214,9 +214,7 @@ public sealed class SignersSecretStoreTests : IDisposable
         var read = (await _sut.GetAsync(Token))!;
         Assert.False((await _sut.TryOpenAsync("cp1", _first, old, Token))!.IsAuthenticated);
 
-        Assert.True(
-            await _sut.SignAsync(read, (SignersSecretVerifyResult.UnsignedSecret)SignersSecretVerifyResult.Of(read, old), old, Token)
-        );
+        Assert.True(await _sut.SignAsync(read, (SignersSecretCheck.UnsignedSecret)SignersSecretCheck.Of(read, old), old, Token));
         var own = (await _sut.TryOpenAsync("cp1", _first, old, Token))!;
 
         Assert.True(own.IsAuthenticated);
@@ -224,20 +222,20 @@ public sealed class SignersSecretStoreTests : IDisposable
         await Assert.ThrowsAsync<CryptographicException>(() => _sut.TryOpenAsync("cp1", _first, own, Token));
     }
 
-    private static ClusterKeySet Older(ClusterKeySet signers)
+    private static SignerSet Older(SignerSet signers)
     {
         var json = JsonNode.Parse(signers.ToJson())!.AsObject();
         Assert.True(json.Remove("authenticated"));
-        return ClusterKeySet.FromJson(Encoding.UTF8.GetBytes(json.ToJsonString()));
+        return SignerSet.FromJson(Encoding.UTF8.GetBytes(json.ToJsonString()));
     }
 
     /// <summary>Builds a foreign set of CA and signing keys that has the cluster's id and a higher generation.</summary>
-    private ClusterKeySet Foreign()
+    private SignerSet Foreign()
     {
-        var json = JsonNode.Parse(ClusterKeySet.Create(_node.Settings, _node.Time).ToJson())!.AsObject();
+        var json = JsonNode.Parse(SignerSet.Create(_node.Settings, _node.Time).ToJson())!.AsObject();
         json["clusterId"] = _node.Signers.ClusterId.ToString();
         json["generation"] = 5;
-        return ClusterKeySet.FromJson(Encoding.UTF8.GetBytes(json.ToJsonString()));
+        return SignerSet.FromJson(Encoding.UTF8.GetBytes(json.ToJsonString()));
     }
 
     private async Task<SealingKey> PatchInAsync(string name)
@@ -274,8 +272,8 @@ public sealed class SignersSecretStoreTests : IDisposable
         Assert.True(await _sut.PutAsync(_node.Signers, "cp2", _second.PublicKey, Token));
     }
 
-    private ClusterKeySet Next() =>
-        new CaRotationStrategy(RotationTargetNames.Etcd, CaKind.Etcd).Publish(
+    private SignerSet Next() =>
+        new CaRotationStrategy(RotationName.Etcd, CaKind.Etcd).Publish(
             _node.Signers,
             CaKeyPair.Create(CaKind.Etcd, KeyAlgorithm.EcdsaP256, TimeSpan.FromDays(1), _node.Time)
         );

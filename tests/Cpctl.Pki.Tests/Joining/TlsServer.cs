@@ -25,7 +25,7 @@ internal sealed class TlsServer : IAsyncDisposable
     }
 
     internal static async Task<TlsServer> StartAsync(
-        ClusterKeySet signers,
+        SignerSet signers,
         string[] names,
         bool withAuthority = true,
         X509Certificate2? shown = null

@@ -40,7 +40,7 @@ public sealed class CertificateSummaryTests : IDisposable
     public void EnsureAll_Reports_TheAuthoritiesOfEveryLineByRole()
     {
         var next = CaKeyPair.Create(CaKind.Etcd, _node.Settings.KeyAlgorithm, _node.Settings.AuthorityValidity, _node.Time);
-        _node.Signers = new ClusterKeySet
+        _node.Signers = new SignerSet
         {
             ClusterId = _node.Signers.ClusterId,
             Cluster = new CaKeyRing
@@ -63,7 +63,7 @@ public sealed class CertificateSummaryTests : IDisposable
     [Fact]
     public void EnsureWorkerFiles_Reports_TheAuthoritiesOfItsBundle()
     {
-        var authorities = NodeCredentialWriter
+        var authorities = NodeCredentials
             .EnsureWorkerFiles(_node.Signers.Cluster.Bundle, _node.Settings, _node.Identity, _node.Paths)
             .Authorities;
 

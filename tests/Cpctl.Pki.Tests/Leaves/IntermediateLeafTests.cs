@@ -33,7 +33,7 @@ public sealed class IntermediateLeafTests : IDisposable
         Assert.Equal([_node.Signers.FrontProxy.Active.Fingerprint], Bundle("front-proxy-ca"));
 
         IReadOnlyList<string> Bundle(string name) =>
-            CaBundleParser.Fingerprints(File.ReadAllText(Path.Combine(_node.Paths.PkiDirectory, $"{name}.crt")));
+            AuthorityBundle.Fingerprints(File.ReadAllText(Path.Combine(_node.Paths.PkiDirectory, $"{name}.crt")));
     }
 
     [Fact]
@@ -65,7 +65,7 @@ public sealed class IntermediateLeafTests : IDisposable
 
         await OpenSsl.RunAsync("verify", "-x509_strict", "-attime", moment, "-purpose", purpose, "-CAfile", root, "-untrusted", leaf, leaf);
         await OpenSsl.RunAsync("verify", "-x509_strict", "-partial_chain", "-attime", moment, "-purpose", purpose, "-CAfile", anchor, leaf);
-        Assert.Equal(3, CaBundleParser.Read(await File.ReadAllTextAsync(leaf, TestContext.Current.CancellationToken)).Count);
+        Assert.Equal(3, AuthorityBundle.Read(await File.ReadAllTextAsync(leaf, TestContext.Current.CancellationToken)).Count);
     }
 
     [Theory]
@@ -78,7 +78,7 @@ public sealed class IntermediateLeafTests : IDisposable
         File.WriteAllText(
             path,
             string.Concat(
-                CaBundleParser.Read(File.ReadAllText(path)).Take(kept).Select(certificate => certificate.ExportCertificatePem() + "\n")
+                AuthorityBundle.Read(File.ReadAllText(path)).Take(kept).Select(certificate => certificate.ExportCertificatePem() + "\n")
             )
         );
 
@@ -106,7 +106,7 @@ public sealed class IntermediateLeafTests : IDisposable
     [Fact]
     public void ToJson_ReadAgain_KnowsTheIssuers()
     {
-        var read = ClusterKeySet.FromJson(_node.Signers.ToJson());
+        var read = SignerSet.FromJson(_node.Signers.ToJson());
         Assert.Equal(_node.Signers.Etcd.Active.Issuers, read.Etcd.Active.Issuers);
         Assert.Equal(2, read.Etcd.Active.Issuers.Count);
         Assert.Equal(_node.Signers.Etcd.Active.Fingerprint, read.Etcd.Active.Fingerprint);

@@ -189,6 +189,6 @@ public sealed class LeafCatalogTests
         chain.ImportFromPemFile(Path.Combine(node.Paths.PkiDirectory, "apiserver.crt"));
 
         Assert.Equal(2, chain.Count);
-        Assert.Equal(node.Signers.Cluster.Active.Pin, CaPublicKeyPin.Of(chain[1]));
+        Assert.Equal(node.Signers.Cluster.Active.Pin, AuthorityPin.Of(chain[1]));
     }
 }

@@ -128,13 +128,8 @@ public sealed class LeafIssuerTests : IDisposable
         _node.Ensure();
         var before = Snapshot();
 
-        var outcome = NodeCredentialWriter.EnsureControlPlane(
-            _node.Signers,
-            _node.Settings,
-            _node.Identity,
-            _node.Paths,
-            _node.Time,
-            name => name is "apiserver" or "admin"
+        var outcome = NodeCredentials.EnsureControlPlane(_node.Signers, _node.Settings, _node.Identity, _node.Paths, _node.Time, name =>
+            name is "apiserver" or "admin"
         );
 
         Assert.Equal(["apiserver", "admin"], outcome.Leaves.Where(leaf => leaf.Changed).Select(leaf => leaf.Name));
@@ -222,7 +217,7 @@ public sealed class LeafIssuerTests : IDisposable
                 File.SetUnixFileMode(key, FileModes.Secret | UnixFileMode.GroupRead);
                 break;
             case "wrong-authority":
-                _node.Signers = ClusterKeySet.Create(_node.Settings, _node.Time);
+                _node.Signers = SignerSet.Create(_node.Settings, _node.Time);
                 break;
             case "expired":
                 _node.Time.Advance(_node.Settings.LeafValidity + TimeSpan.FromSeconds(1));
@@ -259,7 +254,7 @@ public sealed class LeafIssuerTests : IDisposable
     {
         Directory.Delete(_node.Paths.PkiDirectory, recursive: true);
         var ahead = new FakeTimeProvider(_node.Time.GetUtcNow() + TimeSpan.FromDays(30));
-        NodeCredentialWriter.EnsureControlPlane(_node.Signers, _node.Settings, _node.Identity, _node.Paths, ahead);
+        NodeCredentials.EnsureControlPlane(_node.Signers, _node.Settings, _node.Identity, _node.Paths, ahead);
     }
 
     private static string First(string chain) => chain[..(chain.IndexOf("-----END CERTIFICATE-----", StringComparison.Ordinal) + 26)];

@@ -11,11 +11,11 @@ public sealed class PostEvictionRotationsTests
 
     /// <summary>Minutes after the eviction at which the last rotation began; null for one that goes on.</summary>
     [Theory]
-    [InlineData(RotationTargetNames.Etcd, 1, true, true)]
-    [InlineData(RotationTargetNames.Etcd, 0, true, true)]
-    [InlineData(RotationTargetNames.Etcd, -1, true, false)] // its next key was sealed to the node
-    [InlineData(RotationTargetNames.Etcd, 1, false, false)]
-    [InlineData(RotationTargetNames.Cluster, 1, true, false)]
+    [InlineData(RotationName.Etcd, 1, true, true)]
+    [InlineData(RotationName.Etcd, 0, true, true)]
+    [InlineData(RotationName.Etcd, -1, true, false)] // its next key was sealed to the node
+    [InlineData(RotationName.Etcd, 1, false, false)]
+    [InlineData(RotationName.Cluster, 1, true, false)]
     public void Left_ByTable(string name, int beganAfter, bool complete, bool counts)
     {
         var node = new EvictedNode
@@ -24,7 +24,7 @@ public sealed class PostEvictionRotationsTests
             Uid = "u3",
             Role = NodeRoles.ControlPlane,
             EvictedAt = Evicted,
-            Unrotated = [RotationTargetNames.Etcd, RotationTargetNames.Encryption],
+            Unrotated = [RotationName.Etcd, RotationName.Encryption],
         };
         var last = new KeyRotationStatus
         {
@@ -36,7 +36,7 @@ public sealed class PostEvictionRotationsTests
         };
 
         Assert.Equal(
-            counts ? [RotationTargetNames.Encryption] : [RotationTargetNames.Etcd, RotationTargetNames.Encryption],
+            counts ? [RotationName.Encryption] : [RotationName.Etcd, RotationName.Encryption],
             PostEvictionRotations.Left(node, last)
         );
     }
@@ -58,12 +58,12 @@ public sealed class PostEvictionRotationsTests
                 Role = NodeRoles.ControlPlane,
                 EvictedAt = Evicted,
                 Generation = evictedAt,
-                Unrotated = [RotationTargetNames.Etcd, RotationTargetNames.Encryption],
+                Unrotated = [RotationName.Etcd, RotationName.Encryption],
             };
             var last = new KeyRotationStatus
             {
                 Id = "1",
-                Name = RotationTargetNames.Etcd,
+                Name = RotationName.Etcd,
                 Generation = began,
                 StartedAt = Evicted.AddMinutes(minutes),
                 Step = RotationStepNames.Complete,
@@ -76,5 +76,5 @@ public sealed class PostEvictionRotationsTests
 
     [Fact]
     public void Of_Worker_IsTheAuthorityOfItsCertificates() =>
-        Assert.Equal([RotationTargetNames.Cluster], PostEvictionRotations.Of(NodeRoles.Worker));
+        Assert.Equal([RotationName.Cluster], PostEvictionRotations.Of(NodeRoles.Worker));
 }

@@ -16,7 +16,7 @@ public sealed class RotationDryRunTests
     [Fact]
     public void Of_Cluster_NamesWorkersAndWhatIsLeftToPeople()
     {
-        var lines = RotationDryRun.Of(RotationTargetNames.Cluster, Nodes);
+        var lines = RotationDryRun.Of(RotationName.Cluster, Nodes);
 
         Assert.Contains("cp1, cp2 accept a new one", lines[0], StringComparison.Ordinal);
         Assert.Contains(lines, ring => ring.EndsWith(": w1", StringComparison.Ordinal));
@@ -24,11 +24,11 @@ public sealed class RotationDryRunTests
     }
 
     [Fact]
-    public void Of_EveryName_SaysWhatIsRestartedAndNamesWorkersOnlyForTheCluster() => Assert.All(RotationTargetNames.All, name =>
+    public void Of_EveryName_SaysWhatIsRestartedAndNamesWorkersOnlyForTheCluster() => Assert.All(RotationName.All, name =>
         {
             var lines = RotationDryRun.Of(name, Nodes);
             Assert.StartsWith("  restarts, one node at a time: ", lines[1], StringComparison.Ordinal);
-            Assert.Equal(name == RotationTargetNames.Cluster, lines.Any(ring => ring.Contains("w1", StringComparison.Ordinal)));
+            Assert.Equal(name == RotationName.Cluster, lines.Any(ring => ring.Contains("w1", StringComparison.Ordinal)));
         });
 
     private static ControlPlaneNode Node(string name, string role) =>

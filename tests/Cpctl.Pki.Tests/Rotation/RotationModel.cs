@@ -163,8 +163,8 @@ internal sealed class RotationModel
 
     private List<NodeTrustState> MemberStates() => [.. _nodes.Select(node => node.Reported)];
 
-    private RemainingRetiredKeyUsage[] Remaining() =>
-        [.. _stored.Where(key => key != KeyRing.Active).Select(key => new RemainingRetiredKeyUsage(key, "Secrets", CanBeReplaced: true))];
+    private RetiredKeyUse[] Remaining() =>
+        [.. _stored.Where(key => key != KeyRing.Active).Select(key => new RetiredKeyUse(key, "Secrets", CanBeReplaced: true))];
 
     private string NewKey() => $"k{_keys++}";
 }

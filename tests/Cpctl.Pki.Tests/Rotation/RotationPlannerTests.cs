@@ -19,7 +19,7 @@ public sealed class RotationPlannerTests
     public void Next_ANodeDoesNotAcceptTheNextKey_WaitsForIt(string? accepts, string name)
     {
         var step = RotationPlanner.Next(Publishing, [Node("cp1", "old new"), Node(name, accepts)], []);
-        Assert.Equal(new RotationStep.WaitForRotationProgress("the next key is not accepted yet by cp2"), step);
+        Assert.Equal(new RotationStep.Wait("the next key is not accepted yet by cp2"), step);
     }
 
     [Fact]
@@ -36,27 +36,27 @@ public sealed class RotationPlannerTests
     public void Next_SomethingOfTheOldKeyIsInUse_WaitsForTheNode(string? with, string uses)
     {
         var step = RotationPlanner.Next(Replacing, [Node("cp1", "old new", "new", "new"), Node("cp2", "old new", with, uses)], []);
-        Assert.Equal(new RotationStep.WaitForRotationProgress("the old key is still used by cp2"), step);
+        Assert.Equal(new RotationStep.Wait("the old key is still used by cp2"), step);
     }
 
     [Fact]
     public void Next_ANodeJoinedAndHasNotReported_IsWaitedFor()
     {
         var joining = new NodeTrustState("cp4", Accepts: null, ProducesWith: null, new HashSet<string>());
-        Assert.IsType<RotationStep.WaitForRotationProgress>(RotationPlanner.Next(Publishing, [joining], []));
-        Assert.IsType<RotationStep.WaitForRotationProgress>(RotationPlanner.Next(Replacing, [joining], []));
+        Assert.IsType<RotationStep.Wait>(RotationPlanner.Next(Publishing, [joining], []));
+        Assert.IsType<RotationStep.Wait>(RotationPlanner.Next(Replacing, [joining], []));
     }
 
     [Fact]
     public void Next_StoredValuesNeedTheOldKey_RewritesThenWaitsThenDrops()
     {
         NodeTrustState[] nodes = [Node("cp1", "old new", "new", "new")];
-        var secrets = new RemainingRetiredKeyUsage("old", "8105 Secrets", CanBeReplaced: true);
-        var tokens = new RemainingRetiredKeyUsage("old", "tokens until 14:00", CanBeReplaced: false);
+        var secrets = new RetiredKeyUse("old", "8105 Secrets", CanBeReplaced: true);
+        var tokens = new RetiredKeyUse("old", "tokens until 14:00", CanBeReplaced: false);
 
         Assert.Equal(new RotationStep.RewriteDataWithActiveKey("8105 Secrets"), RotationPlanner.Next(Replacing, nodes, [tokens, secrets]));
         Assert.Equal(
-            new RotationStep.WaitForRotationProgress("the old key is still needed for tokens until 14:00"),
+            new RotationStep.Wait("the old key is still needed for tokens until 14:00"),
             RotationPlanner.Next(Replacing, nodes, [tokens])
         );
         Assert.IsType<RotationStep.DropRetiredKey>(RotationPlanner.Next(Replacing, nodes, [secrets with { Key = "older" }]));

@@ -42,7 +42,7 @@ public sealed class RotationRequesterTests
 
             return null;
         };
-        return new RotationRequester(_api, RotationTargetNames.FrontProxy, provided: null).SendAsync(
+        return new RotationRequester(_api, RotationName.FrontProxy, provided: null).SendAsync(
             new FakeTimeProvider(),
             TestContext.Current.CancellationToken
         );

@@ -99,7 +99,7 @@ public sealed class TrustStateReaderTests
                 Metadata = new ObjectMeta { Name = "cp1" },
                 Status = status,
             },
-            RotationTargetNames.Etcd,
+            RotationName.Etcd,
             revision =>
                 revision switch
                 {
@@ -116,7 +116,7 @@ public sealed class TrustStateReaderTests
                 Metadata = new ObjectMeta { Name = "cp1" },
                 Status = status,
             },
-            RotationTargetNames.Etcd,
+            RotationName.Etcd,
             ring,
             revision => revision == 2 ? Keys("old", next: "new") : null
         );
@@ -137,7 +137,7 @@ public sealed class TrustStateReaderTests
             [
                 new KeyRingStatus
                 {
-                    Name = RotationTargetNames.Etcd,
+                    Name = RotationName.Etcd,
                     Active = active,
                     Next = next,
                     Retired = retired,

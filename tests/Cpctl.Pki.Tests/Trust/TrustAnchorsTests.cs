@@ -64,7 +64,7 @@ public sealed class TrustAnchorsTests
         };
         var anchors = new TrustAnchors([anchor.Certificate]);
 
-        Assert.Equal(expected, anchors.Trusts(leaf, CaBundleParser.Read(presented)));
+        Assert.Equal(expected, anchors.Trusts(leaf, AuthorityBundle.Read(presented)));
         Assert.Equal(expected && presented == anchor.Pem || which == "expired", anchors.Signed(leaf));
         if (which is not ("signed itself" or "is the anchor"))
         {
@@ -144,7 +144,7 @@ public sealed class TrustAnchorsTests
         await using var above = new SslStream(server.GetStream());
         await using var below = new SslStream(client.GetStream());
         using var pair = key.Attach(leaf);
-        var context = SslStreamCertificateContext.Create(pair, CaBundleParser.Read(presented), offline: true);
+        var context = SslStreamCertificateContext.Create(pair, AuthorityBundle.Read(presented), offline: true);
         var (asServer, asClient) = (anchors.ServerOptions(), anchors.ClientOptions());
         (asServer.ServerCertificateContext, asClient.ClientCertificateContext, asClient.TargetHost) = (context, context, name);
         var (serving, asking) = (

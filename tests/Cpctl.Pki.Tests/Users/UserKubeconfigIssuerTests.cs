@@ -23,7 +23,7 @@ public sealed class UserKubeconfigIssuerTests : IDisposable
     {
         var issued = await IssueAsync(new UserKubeconfigRequest("jane", ["developers", "testers"], TimeSpan.FromHours(8)));
 
-        var config = YamlJsonConverter.Read(issued.Text)!;
+        var config = Yaml.Read(issued.Text)!;
         Assert.Equal("https://api.example.org:6443", (string?)config["clusters"]![0]!["cluster"]!["server"]);
         Assert.Equal(_cluster.AuthorityPem, Decode(config["clusters"]![0]!["cluster"]!["certificate-authority-data"]));
         var user = config["users"]![0]!["user"]!;
@@ -41,7 +41,7 @@ public sealed class UserKubeconfigIssuerTests : IDisposable
 
         Assert.DoesNotContain("PRIVATE KEY", _cluster.Api.Everything(), StringComparison.Ordinal);
         Assert.DoesNotContain(
-            (string)YamlJsonConverter.Read(issued.Text)!["users"]![0]!["user"]!["client-key-data"]!,
+            (string)Yaml.Read(issued.Text)!["users"]![0]!["user"]!["client-key-data"]!,
             _cluster.Api.Everything(),
             StringComparison.Ordinal
         );
@@ -144,7 +144,7 @@ public sealed class UserKubeconfigIssuerTests : IDisposable
 
         var issued = await IssueAsync(new UserKubeconfigRequest("jane", [], TimeSpan.FromHours(8)), authority: null);
 
-        Assert.Equal("CA", Decode(YamlJsonConverter.Read(issued.Text)!["clusters"]![0]!["cluster"]!["certificate-authority-data"]));
+        Assert.Equal("CA", Decode(Yaml.Read(issued.Text)!["clusters"]![0]!["cluster"]!["certificate-authority-data"]));
     }
 
     private static string Decode(JsonNode? data) => Encoding.UTF8.GetString(Convert.FromBase64String((string)data!));

@@ -75,7 +75,7 @@ public sealed class BackupAgentTests
             AdditionalDestinations = other == "" ? null : [new() { Directory = other }],
         };
 
-        Assert.Equal(expected, BundleDestinationUpload.Awaited(spec, directory => directory != "/new", TimeSpan.FromMinutes(minutes)));
+        Assert.Equal(expected, BundleDelivery.Awaited(spec, directory => directory != "/new", TimeSpan.FromMinutes(minutes)));
     }
 
     [Fact]
@@ -83,11 +83,11 @@ public sealed class BackupAgentTests
     {
         using var node = new TemporaryNode();
         var cancellation = TestContext.Current.CancellationToken;
-        ClusterKeySet.Create(new PkiSettings { Endpoint = "10.0.0.1:6443" }, TimeProvider.System).Save(node.Paths);
+        SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.1:6443" }, TimeProvider.System).Save(node.Paths);
         var (unmounted, broken) = (Path.Combine(node.Paths.Root, "new"), Path.Combine(node.Paths.Root, "second"));
-        using var first = new BundleDestinationUpload(new() { Directory = unmounted });
-        using var second = new BundleDestinationUpload(new() { Directory = broken });
-        await BundleDestinationUpload.EachAsync(
+        using var first = new BundleDelivery(new() { Directory = unmounted });
+        using var second = new BundleDelivery(new() { Directory = broken });
+        await BundleDelivery.EachAsync(
             [first, second],
             one => one.OpenAsync(_api, directory => directory == broken, _time, cancellation),
             cancellation

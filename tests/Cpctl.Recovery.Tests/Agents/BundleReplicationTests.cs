@@ -19,10 +19,7 @@ namespace Cpctl.Recovery.Tests.Agents;
 public sealed class BundleReplicationTests : IDisposable
 {
     private static readonly DateTimeOffset Midnight = new(2026, 11, 23, 0, 0, 0, TimeSpan.Zero);
-    private static readonly ClusterKeySet Signers = ClusterKeySet.Create(
-        new PkiSettings { Endpoint = "10.0.0.9:6443" },
-        TimeProvider.System
-    );
+    private static readonly SignerSet Signers = SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System);
 
     private readonly TemporaryNode _node = new();
     private readonly FakeKubernetes _api = new();

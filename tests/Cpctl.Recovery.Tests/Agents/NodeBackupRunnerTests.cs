@@ -12,10 +12,7 @@ namespace Cpctl.Recovery.Tests.Agents;
 public sealed class NodeBackupRunnerTests : IDisposable
 {
     private static readonly DateTimeOffset Midnight = new(2026, 11, 23, 0, 0, 0, TimeSpan.Zero);
-    private static readonly ClusterKeySet Signers = ClusterKeySet.Create(
-        new PkiSettings { Endpoint = "10.0.0.9:6443" },
-        TimeProvider.System
-    );
+    private static readonly SignerSet Signers = SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System);
     private readonly string _root = TemporaryFolder.Create().FullName;
     private readonly BundleStore _store;
 
@@ -57,7 +54,7 @@ public sealed class NodeBackupRunnerTests : IDisposable
     [Fact]
     public async Task Prune_RecordThatSaysToBeNewerAndIsNotSigned_TakesNoSignedOnesPlace()
     {
-        var other = ClusterKeySet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System);
+        var other = SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System);
         await AddAsync(0, "aa", epoch: 1, other); // for example, from before a rotation
         var made = await AddAsync(1, "aa", epoch: 1);
         await AddAsync(2, "aa", epoch: 1, other);
@@ -116,7 +113,7 @@ public sealed class NodeBackupRunnerTests : IDisposable
             )
         )[FileDeletionResult.Done];
 
-    private async Task<BundleMetadata> AddAsync(int hour, string? etcdClusterId, long? epoch, ClusterKeySet? by = null)
+    private async Task<BundleMetadata> AddAsync(int hour, string? etcdClusterId, long? epoch, SignerSet? by = null)
     {
         var manifest = new BundleManifest
         {

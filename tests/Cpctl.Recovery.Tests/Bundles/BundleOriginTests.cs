@@ -12,7 +12,7 @@ namespace Cpctl.Recovery.Tests.Bundles;
 [Trait("Category", "Unit")]
 public sealed class BundleOriginTests : IDisposable
 {
-    private static readonly ClusterKeySet Other = ClusterKeySet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System);
+    private static readonly SignerSet Other = SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System);
     private readonly SampleBundle _sample = new();
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -27,9 +27,9 @@ public sealed class BundleOriginTests : IDisposable
         Assert.True(report.IsGood);
         Assert.True(report.Origin!.IsSigned);
         Assert.Equal(_sample.Signers.Cluster.Active.Pin, report.Origin.Pin);
-        Assert.Null(BackupOriginVerifier.InPlaceObjection(report.Origin, _sample.Signers, pin: null, allowUnsigned: false));
-        Assert.Null(BackupOriginVerifier.Objection(report.Origin, _sample.Signers.Cluster.Active.Pin));
-        Assert.Null(BackupOriginVerifier.Objection(report.Origin, pin: null));
+        Assert.Null(BackupOriginRule.InPlaceObjection(report.Origin, _sample.Signers, pin: null, allowUnsigned: false));
+        Assert.Null(BackupOriginRule.Objection(report.Origin, _sample.Signers.Cluster.Active.Pin));
+        Assert.Null(BackupOriginRule.Objection(report.Origin, pin: null));
     }
 
     [Fact]
@@ -57,10 +57,10 @@ public sealed class BundleOriginTests : IDisposable
     {
         var origin = (await ReadAsync(await _sample.BuildAsync())).Origin!;
 
-        Refused("not made by this cluster", BackupOriginVerifier.InPlaceObjection(origin, Other, pin: null, allowUnsigned: false));
-        Refused("not made by this cluster", BackupOriginVerifier.InPlaceObjection(origin, Other, pin: null, allowUnsigned: true));
-        Refused("another cluster CA", BackupOriginVerifier.InPlaceObjection(origin, Other, Other.Cluster.Active.Pin, allowUnsigned: true));
-        Refused("another cluster CA", BackupOriginVerifier.Objection(origin, Other.Cluster.Active.Pin));
+        Refused("not made by this cluster", BackupOriginRule.InPlaceObjection(origin, Other, pin: null, allowUnsigned: false));
+        Refused("not made by this cluster", BackupOriginRule.InPlaceObjection(origin, Other, pin: null, allowUnsigned: true));
+        Refused("another cluster CA", BackupOriginRule.InPlaceObjection(origin, Other, Other.Cluster.Active.Pin, allowUnsigned: true));
+        Refused("another cluster CA", BackupOriginRule.Objection(origin, Other.Cluster.Active.Pin));
     }
 
     [Fact]
@@ -80,7 +80,7 @@ public sealed class BundleOriginTests : IDisposable
     {
         var origin = (await ReadAsync(await _sample.BuildAsync())).Origin!;
 
-        Assert.Null(BackupOriginVerifier.InPlaceObjection(origin, Other, _sample.Signers.Cluster.Active.Pin, allowUnsigned: false));
+        Assert.Null(BackupOriginRule.InPlaceObjection(origin, Other, _sample.Signers.Cluster.Active.Pin, allowUnsigned: false));
     }
 
     [Fact]
@@ -92,7 +92,7 @@ public sealed class BundleOriginTests : IDisposable
             new CaKeyRing { Active = Other.Cluster.Active, Retired = [_sample.Signers.Cluster.Active] }
         );
 
-        Assert.Null(BackupOriginVerifier.InPlaceObjection(origin, rotated, pin: null, allowUnsigned: false));
+        Assert.Null(BackupOriginRule.InPlaceObjection(origin, rotated, pin: null, allowUnsigned: false));
     }
 
     [Fact]
@@ -103,14 +103,14 @@ public sealed class BundleOriginTests : IDisposable
 
         Assert.True(report.IsGood);
         Assert.False(origin.IsSigned);
-        Assert.Null(BackupOriginVerifier.Objection(origin, pin: null));
-        Assert.Null(BackupOriginVerifier.Objection(origin, _sample.Signers.Cluster.Active.Pin));
-        Refused("another cluster CA", BackupOriginVerifier.Objection(origin, Other.Cluster.Active.Pin));
+        Assert.Null(BackupOriginRule.Objection(origin, pin: null));
+        Assert.Null(BackupOriginRule.Objection(origin, _sample.Signers.Cluster.Active.Pin));
+        Refused("another cluster CA", BackupOriginRule.Objection(origin, Other.Cluster.Active.Pin));
         Refused(
             "origin of the backup is unknown",
-            BackupOriginVerifier.InPlaceObjection(origin, _sample.Signers, pin: null, allowUnsigned: false)
+            BackupOriginRule.InPlaceObjection(origin, _sample.Signers, pin: null, allowUnsigned: false)
         );
-        Assert.Null(BackupOriginVerifier.InPlaceObjection(origin, _sample.Signers, pin: null, allowUnsigned: true));
+        Assert.Null(BackupOriginRule.InPlaceObjection(origin, _sample.Signers, pin: null, allowUnsigned: true));
     }
 
     private static void Refused(string what, CpctlException? objection)

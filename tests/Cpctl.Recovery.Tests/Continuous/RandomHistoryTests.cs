@@ -174,7 +174,7 @@ public sealed class RandomHistoryTests
         private async Task RotateAsync()
         {
             var old = cluster.Signers;
-            var next = ClusterKeySet.Create(RecordedCluster.Settings, TimeProvider.System);
+            var next = SignerSet.Create(RecordedCluster.Settings, TimeProvider.System);
             var key = new EncryptionKey($"key{old.Generation}", EncryptionProvider.Aesgcm, new byte[32]);
             await CatchUpAsync();
             Become(
@@ -188,7 +188,7 @@ public sealed class RandomHistoryTests
             await CatchUpAsync();
 
             void Become(CaKeyRing authorities, EncryptionKeys keys) =>
-                cluster.Signers = new ClusterKeySet
+                cluster.Signers = new SignerSet
                 {
                     ClusterId = old.ClusterId,
                     Cluster = authorities,

@@ -26,14 +26,14 @@ internal sealed class RecordedCluster : IAsyncDisposable
     private readonly AgeIdentity _identity = AgeIdentity.Create();
     private readonly List<SegmentWriter> _writers = [];
     private readonly string _suite;
-    private EtcdClusterIncarnation _history = null!;
+    private EtcdLineage _history = null!;
     private int _bundles;
 
     private RecordedCluster(string suite)
     {
         (_suite, _certificates) = (suite, new Certificates(At("pki")));
         TemporaryNode.Write(At("key"), _identity.ToKeyFile(default));
-        Signers = ClusterKeySet.Create(Settings, TimeProvider.System);
+        Signers = SignerSet.Create(Settings, TimeProvider.System);
         new NodeIdentity("cp1", "127.0.0.1", NodeRole.ControlPlane, Signers.ClusterId, "127.0.0.1:6443").Save(_node.Paths);
     }
 
@@ -41,7 +41,7 @@ internal sealed class RecordedCluster : IAsyncDisposable
 
     public RealEtcd Etcd { get; private set; } = null!;
 
-    public ClusterKeySet Signers
+    public SignerSet Signers
     {
         get;
         set => (field = value).Save(_node.Paths);
@@ -65,10 +65,10 @@ internal sealed class RecordedCluster : IAsyncDisposable
         cluster.Etcd = await RealEtcd.StartAsync(suite, cluster.At("etcd"), cluster._certificates, peer, flags);
         await cluster.Etcd.WriteAsync(RealEtcd.Put("/registry/first", [1]));
         using var pool = new EtcdClientPool(cluster._certificates.Client);
-        var id = EtcdIdFormatter.ToText((await pool.At(cluster.Etcd.Url).StatusAsync(Cancellation)).ClusterId);
+        var id = MemberId.ToText((await pool.At(cluster.Etcd.Url).StatusAsync(Cancellation)).ClusterId);
         Directory.CreateDirectory(Path.GetDirectoryName(cluster._node.Paths.MembershipFile)!);
         MemberIdentity.First("cp1", peer, epoch: 1, "token").Save(cluster._node.Paths.MembershipFile);
-        cluster._history = new EtcdClusterIncarnation(cluster.Signers.ClusterId, id, 1);
+        cluster._history = new EtcdLineage(cluster.Signers.ClusterId, id, 1);
         return cluster;
     }
 
@@ -79,11 +79,8 @@ internal sealed class RecordedCluster : IAsyncDisposable
     public async Task<IReadOnlyList<(BundleMetadata? Record, string? Failure)>> BundleAsync(bool compress = false, params string[] others)
     {
         using var pool = new EtcdClientPool(_certificates.Client);
-        var deliveries = others
-            .Prepend(Place)
-            .Select(place => new BundleDestinationUpload(new BackupDestination { Directory = place }))
-            .ToList();
-        await BundleDestinationUpload.EachAsync(
+        var deliveries = others.Prepend(Place).Select(place => new BundleDelivery(new BackupDestination { Directory = place })).ToList();
+        await BundleDelivery.EachAsync(
             deliveries,
             one => one.OpenAsync(new FakeKubernetes(), _ => true, TimeProvider.System, Cancellation),
             Cancellation
@@ -156,11 +153,11 @@ internal sealed class RecordedCluster : IAsyncDisposable
         var (data, peer) = (At($"restored-{Guid.NewGuid():N}"), $"http://127.0.0.1:{Ports.Free()}");
         using (var bundle = await OpenAsync(at))
         {
-            RestoredDataDirectoryBuilder.Build(
+            RestoredDirBuilder.Build(
                 bundle.Snapshot,
                 data,
                 new RestoredMember("cp1", peer, "again"),
-                new RevisionBumpOptions(RestoredDataDirectoryBuilder.Bump),
+                new RevisionBump(RestoredDirBuilder.Bump),
                 (_, _) => RestoreKeyAction.Keep,
                 Cancellation
             );

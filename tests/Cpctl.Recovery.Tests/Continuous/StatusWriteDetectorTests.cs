@@ -23,7 +23,7 @@ public sealed class StatusWriteDetectorTests
     [InlineData(Node, null, true)]
     public void Draft_SecondChange_IsKeptAndUrgentUnlessOnlyCpctlsStatusChanged(string key, string? second, bool isUrgent)
     {
-        var draft = new SegmentChangeBuffer(0, default, []);
+        var draft = new SegmentDraft(0, default, []);
         Add(1, First);
         Assert.True(draft.IsUrgent);
         draft.Take();

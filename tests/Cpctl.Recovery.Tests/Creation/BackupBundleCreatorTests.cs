@@ -24,7 +24,7 @@ public sealed class BackupBundleCreatorTests : IDisposable
 
     public BackupBundleCreatorTests()
     {
-        var signers = ClusterKeySet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System);
+        var signers = SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System);
         signers.Save(_paths);
         new NodeIdentity("cp2", "10.0.0.2", NodeRole.ControlPlane, signers.ClusterId, "10.0.0.9:6443").Save(_paths);
         MemberIdentity.First("cp2", "https://10.0.0.2:2380", epoch: 4, "token").Save(_paths.MembershipFile);
@@ -106,7 +106,7 @@ public sealed class BackupBundleCreatorTests : IDisposable
         Assert.Empty(await Tool.RunAsync("bash", "-eo", "pipefail", "-c", $"cd {_paths.At("tmp")}; {open} | tar -x 2>&1"));
 
         Assert.Equal(Snapshot, await File.ReadAllBytesAsync(_paths.At("tmp/etcd/snapshot.db"), Cancellation));
-        Assert.Equal(ClusterKeySet.TryLoad(_paths)!.ToJson(), await File.ReadAllBytesAsync(_paths.At("tmp/signers.json"), Cancellation));
+        Assert.Equal(SignerSet.TryLoad(_paths)!.ToJson(), await File.ReadAllBytesAsync(_paths.At("tmp/signers.json"), Cancellation));
     }
 
     [Theory]
@@ -249,7 +249,7 @@ public sealed class BackupBundleCreatorTests : IDisposable
     public async Task Make_SignersOfAnotherCluster_IsBadInput()
     {
         File.Delete(_paths.SignersFile);
-        ClusterKeySet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System).Save(_paths);
+        SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System).Save(_paths);
 
         Assert.Equal(ExitCode.BadInput, (await Assert.ThrowsAsync<CpctlException>(() => MakeAsync(Snapshot))).Code);
     }
@@ -268,7 +268,7 @@ public sealed class BackupBundleCreatorTests : IDisposable
             true,
             null
         );
-        var view = new EtcdClusterView
+        var view = new ClusterView
         {
             ClusterId = 1,
             IsLinearizable = true,

@@ -31,11 +31,11 @@ public sealed class SnapshotSourceTests
     public void Choose_LearnersOrNobody_None()
     {
         Assert.Null(SnapshotMemberSelector.Choose(View(Member(1, 0, answers: false), Member(2, 90, learner: true))));
-        Assert.Null(SnapshotMemberSelector.Choose(EtcdClusterView.Unknown("nobody answers")));
+        Assert.Null(SnapshotMemberSelector.Choose(ClusterView.Unknown("nobody answers")));
     }
 
     // Member 1 leads.
-    private static EtcdClusterView View(params ObservedMember[] members) =>
+    private static ClusterView View(params ObservedMember[] members) =>
         new()
         {
             ClusterId = 1,

@@ -36,7 +36,7 @@ public sealed class ObjectHistoryTests
 
         Assert.Equal([true, false, false], changes.Select(change => change.BeginsDeletion));
         var found = Assert.Single(Newest(new("namespaces", null, "shop"), null));
-        Assert.Equal((10L, DeletionStartPosition.Seen), (found.Origin.Before, found.Origin.Start));
+        Assert.Equal((10L, DeletionStart.Seen), (found.Origin.Before, found.Origin.Start));
     }
 
     [Fact]
@@ -71,7 +71,7 @@ public sealed class ObjectHistoryTests
         Load(Settings, Json("c"));
         Delete(Settings);
 
-        Assert.Equal(DeletionStartPosition.Earlier, Assert.Single(Newest(SettingsName, null)).Origin.Start);
+        Assert.Equal(DeletionStart.Earlier, Assert.Single(Newest(SettingsName, null)).Origin.Start);
     }
 
     [Theory]

@@ -9,10 +9,7 @@ namespace Cpctl.Recovery.Tests.Destinations;
 public sealed class BundleStoreTests : IDisposable
 {
     private const string Name = "cpctl-20261123T070000Z-cp2.tar.age";
-    private static readonly ClusterKeySet Signers = ClusterKeySet.Create(
-        new PkiSettings { Endpoint = "10.0.0.9:6443" },
-        TimeProvider.System
-    );
+    private static readonly SignerSet Signers = SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System);
     private readonly string _root = TemporaryFolder.Create().FullName;
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -85,7 +82,7 @@ public sealed class BundleStoreTests : IDisposable
         await AddAsync(store);
         var file = Path.Combine(There, Name + ".json");
         var good = await File.ReadAllTextAsync(file, Cancellation);
-        async Task<bool> IsSignedAsync(string text, ClusterKeySet? own = null)
+        async Task<bool> IsSignedAsync(string text, SignerSet? own = null)
         {
             await File.WriteAllTextAsync(file, text, Cancellation);
             return Assert.Single(await store.ListAsync(Cancellation)).IsSignedBy(own ?? Signers);
@@ -94,7 +91,7 @@ public sealed class BundleStoreTests : IDisposable
         Assert.True(await IsSignedAsync(good));
         Assert.True(await IsSignedAsync(good.Replace("\n", "", StringComparison.Ordinal))); // only the formatting differs
         Assert.False(await IsSignedAsync(good.Replace("616", "999616", StringComparison.Ordinal)));
-        Assert.False(await IsSignedAsync(good, ClusterKeySet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System)));
+        Assert.False(await IsSignedAsync(good, SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System)));
         Assert.False(await IsSignedAsync(good.Replace("\"signatures\"", "\"other\"", StringComparison.Ordinal)));
     }
 

@@ -17,7 +17,7 @@ public sealed class DrillPodTests
     [Fact]
     public void Etcd_Manifest_HasItsOwnDataAndListensOnLoopbackAlone()
     {
-        var pod = YamlJsonConverter.Read(new DrillEtcd("0a1b2c3d", Files, Ports).Manifest(Rendered(ComponentNames.Etcd)))!;
+        var pod = Yaml.Read(new DrillEtcd("0a1b2c3d", Files, Ports).Manifest(Rendered(ComponentNames.Etcd)))!;
 
         Assert.Equal(["etcd", "--name=drill-etcd", "--data-dir=/var/lib/cpctl/drill/etcd"], Command(pod).Take(3));
         Assert.Contains("--listen-client-urls=https://127.0.0.1:22379", Command(pod));
@@ -44,9 +44,7 @@ public sealed class DrillPodTests
         var files = new DrillFiles(new NodePaths("/"), DrillPurpose.Open);
         var server = new DrillApiServer("0a1b2c3d", files, DrillPorts.Choose(_ => true, DrillPurpose.Open)!, "10.0.0.1", []);
 
-        var pod = YamlJsonConverter.Read(
-            server.Manifest(Rendered(ComponentNames.ApiServer), new ReadOnlyApiUser(files.Access, TimeSpan.FromHours(2)))
-        )!;
+        var pod = Yaml.Read(server.Manifest(Rendered(ComponentNames.ApiServer), new ReadOnlyApiUser(files.Access, TimeSpan.FromHours(2))))!;
 
         Assert.Equal(
             "--authorization-mode=ABAC",
@@ -64,7 +62,7 @@ public sealed class DrillPodTests
         user.Live.Hosts["convert.shop.svc"] = "10.96.0.9";
         var server = new DrillApiServer("0a1b2c3d", Files, Ports, "10.0.0.1", []);
 
-        var pod = YamlJsonConverter.Read(server.Manifest(Rendered(ComponentNames.ApiServer), user))!;
+        var pod = Yaml.Read(server.Manifest(Rendered(ComponentNames.ApiServer), user))!;
 
         Assert.Equal("""[{"ip":"10.96.0.9","hostnames":["convert.shop.svc"]}]""", pod["spec"]!["hostAliases"]!.ToJsonString());
     }
@@ -73,7 +71,7 @@ public sealed class DrillPodTests
     public void ApiServer_Manifest_HasTheBundlesKeysAndCallsNobody()
     {
         var server = new DrillApiServer("0a1b2c3d", Files, Ports, "10.0.0.1", ["unix:///run/kms/plugin.sock"]);
-        var pod = YamlJsonConverter.Read(server.Manifest(Rendered(ComponentNames.ApiServer)))!;
+        var pod = Yaml.Read(server.Manifest(Rendered(ComponentNames.ApiServer)))!;
 
         Assert.Contains("--bind-address=127.0.0.1", Command(pod));
         Assert.Contains("--secure-port=22381", Command(pod));

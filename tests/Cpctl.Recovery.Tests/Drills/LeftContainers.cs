@@ -3,7 +3,7 @@ using Cpctl.NodeLocal.Cri;
 namespace Cpctl.Recovery.Tests.Drills;
 
 /// <summary>A container runtime with containers that run until they are stopped; it starts none.</summary>
-internal sealed class LeftContainers(params string[] names) : ICriClient
+internal sealed class LeftContainers(params string[] names) : ICri
 {
     private readonly Dictionary<string, CriContainer> _running = names.ToDictionary(
         name => name,

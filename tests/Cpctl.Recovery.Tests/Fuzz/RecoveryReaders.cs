@@ -111,7 +111,7 @@ internal sealed class RecoveryReaders : IDisposable
                 input =>
                 {
                     Directory.CreateDirectory(_node.Paths.RecoveryDirectory);
-                    File.WriteAllBytes(new QuorumRecoveryFiles(_node.Paths).InPlaceRecord, input);
+                    File.WriteAllBytes(new RecoveryFiles(_node.Paths).InPlaceRecord, input);
                     _ = InPlaceRestoreRecord.TryLoad(_node.Paths);
                 },
                 typeof(CpctlException)
@@ -204,9 +204,9 @@ internal sealed class RecoveryReaders : IDisposable
 
     private static void ReadObject(byte[] input)
     {
-        _ = StoredObjectReader.Text(input, StoredObjectFieldPaths.ClusterIp);
-        _ = StoredObjectReader.Map(input, StoredObjectFieldPaths.Labels);
-        _ = StoredObjectReader.Map(input, StoredObjectFieldPaths.ConfigMapData);
+        _ = StoredObjectReader.Text(input, ObjectFields.ClusterIp);
+        _ = StoredObjectReader.Map(input, ObjectFields.Labels);
+        _ = StoredObjectReader.Map(input, ObjectFields.ConfigMapData);
     }
 
     /// <summary>Passes a stored ControlPlane through every kind of restore.</summary>

@@ -314,7 +314,7 @@ public sealed class FileKeyExportTests : IDisposable
 
     private static FileKeyRequest Latest(StoredChain chain) => new([new BackupSource(chain.Place, "latest", [chain.KeyFile])]);
 
-    private static ExportedBackupFileKeys KeysIn(string file) => ExportedBackupFileKeys.Parse(File.ReadAllText(file));
+    private static FileKeyIdentity KeysIn(string file) => FileKeyIdentity.Parse(File.ReadAllText(file));
 
     /// <param name="bucket">The directory that the node reads in place of <see cref="Bucket"/>.</param>
     /// <returns>The path of the node's identity.</returns>

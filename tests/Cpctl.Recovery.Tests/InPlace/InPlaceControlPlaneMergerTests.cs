@@ -31,7 +31,7 @@ public sealed class InPlaceControlPlaneMergerTests
             $$$$"""
             {"metadata":{"name":"cluster","uid":"u","generation":10,"annotations":{"cpctl.dev/rotate":"etcd/2"}},
              "spec":{"version":"v1.21.1","controlPlaneEndpoint":"lb:6443","etcd":{"version":"3.5.30","snapshotCount":7},"images":{"cpctl":"new"},"updates":{"source":"new"}},
-             "status":{"latestRevision":12,"keys":{"generation":4},"etcd":{"clusterId":"{{{{EtcdIdFormatter.ToText(
+             "status":{"latestRevision":12,"keys":{"generation":4},"etcd":{"clusterId":"{{{{MemberId.ToText(
                 Member.ClusterId
             )}}}}","epoch":5,"members":[],"alarms":[]}}}
             """

@@ -8,14 +8,8 @@ namespace Cpctl.Recovery.Tests.InPlace;
 [Trait("Category", "Unit")]
 public sealed class InPlacePreconditionsTests
 {
-    private static readonly ClusterKeySet Signers = ClusterKeySet.Create(
-        new PkiSettings { Endpoint = "10.0.0.1:6443" },
-        TimeProvider.System
-    );
-    private static readonly ClusterKeySet Others = ClusterKeySet.Create(
-        new PkiSettings { Endpoint = "10.0.0.1:6443" },
-        TimeProvider.System
-    );
+    private static readonly SignerSet Signers = SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.1:6443" }, TimeProvider.System);
+    private static readonly SignerSet Others = SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.1:6443" }, TimeProvider.System);
 
     [Fact]
     public void Objection_BackupOfThisCluster_None() => Assert.Null(InPlacePreconditions.Objection(Situation()));
@@ -101,7 +95,7 @@ public sealed class InPlacePreconditionsTests
     public void Objection_NoRoom_Failed() =>
         Assert.Equal(ExitCode.Failed, InPlacePreconditions.Objection(Situation() with { Free = 9 })?.Code);
 
-    private static CpctlException Refused(string what, InPlaceRestoreObservations situation)
+    private static CpctlException Refused(string what, InPlaceObservations situation)
     {
         var objection = InPlacePreconditions.Objection(situation);
         Assert.Equal(ExitCode.Refused, objection?.Code);
@@ -109,7 +103,7 @@ public sealed class InPlacePreconditionsTests
         return objection;
     }
 
-    private static ClusterKeySet With(ServiceAccountKeys? accounts = null, EncryptionKeys? encryption = null) =>
+    private static SignerSet With(ServiceAccountKeys? accounts = null, EncryptionKeys? encryption = null) =>
         new()
         {
             ClusterId = Signers.ClusterId,
@@ -120,7 +114,7 @@ public sealed class InPlacePreconditionsTests
             Encryption = encryption ?? Signers.Encryption,
         };
 
-    private static InPlaceRestoreObservations Situation() =>
+    private static InPlaceObservations Situation() =>
         new()
         {
             ClusterId = Signers.ClusterId,

@@ -33,7 +33,7 @@ internal sealed class SimulatedInPlaceRestore : IDisposable
         var identity = MemberIdentity.First("cp1", Old.PeerUrl, 4, Old.Token);
         identity.Save(_node.Paths.MembershipFile);
         new DataDirectoryValidator(_node.Paths.EtcdDataDirectory).Stamp(identity);
-        foreach (var component in StaticPodsStoppedForRecovery.Order)
+        foreach (var component in StoppedManifests.Order)
         {
             TemporaryNode.Write(
                 _node.Paths.Manifest($"{component}-r1"),
@@ -57,7 +57,7 @@ internal sealed class SimulatedInPlaceRestore : IDisposable
     {
         if (HasNewData && !IsBegun)
             return; // already finished; a new restore would have another token
-        if (RecoveryAbortMarkerFile.Objection(_recovery.Files, "the restore in place", "--abort") is { } givenUp)
+        if (AbortMarker.Objection(_recovery.Files, "the restore in place", "--abort") is { } givenUp)
             throw givenUp;
         progress.Begin(InPlacePhaseNames.Data);
         if (!IsBegun)
@@ -73,15 +73,15 @@ internal sealed class SimulatedInPlaceRestore : IDisposable
         progress.Begin(InPlacePhaseNames.Fence);
         if (!_recovery.Files.IsRebuilt && !Directory.Exists(_recovery.Files.Leaving) && !HasNewData)
         {
-            await new ComponentStopper(_recovery).RunAsync([.. StaticPodsStoppedForRecovery.Order.Take(2)], progress, cancellationToken);
+            await new ComponentStopper(_recovery).RunAsync([.. StoppedManifests.Order.Take(2)], progress, cancellationToken);
             progress.Report("fenced");
-            await new ComponentStopper(_recovery).RunAsync(StaticPodsStoppedForRecovery.Order, progress, cancellationToken);
+            await new ComponentStopper(_recovery).RunAsync(StoppedManifests.Order, progress, cancellationToken);
         }
 
         progress.Begin(InPlacePhaseNames.Swap);
         await new SwapEtcdDataPhase(_recovery, epoch: 5).RunAsync(progress, cancellationToken);
         progress.Begin(InPlacePhaseNames.Objects);
-        new StaticPodsStoppedForRecovery(_node.Paths, _recovery.Files).PutBack();
+        new StoppedManifests(_node.Paths, _recovery.Files).PutBack();
         progress.Report("serves");
         await new RecoveryCleanupPhase(_recovery).RunAsync(progress, cancellationToken);
     }
@@ -112,7 +112,7 @@ internal sealed class SimulatedInPlaceRestore : IDisposable
     public void CheckDone()
     {
         Assert.False(IsBegun);
-        Assert.Equal(StaticPodsStoppedForRecovery.Order.Count, Directory.GetFiles(_node.Paths.ManifestsDirectory).Length);
+        Assert.Equal(StoppedManifests.Order.Count, Directory.GetFiles(_node.Paths.ManifestsDirectory).Length);
         Assert.True(HasOldData || HasNewData);
         Assert.False(Directory.Exists(_recovery.Files.Leaving));
         Assert.Equal(HasNewData ? 5 : 4, MemberIdentity.Load(_node.Paths.MembershipFile).Epoch);
@@ -129,13 +129,6 @@ internal sealed class SimulatedInPlaceRestore : IDisposable
     private static void Data(string directory, RestoredMember member)
     {
         using var source = new FileByteSource(Path.Combine(AppContext.BaseDirectory, "Data", "snapshot.db"));
-        RestoredDataDirectoryBuilder.Build(
-            source,
-            directory,
-            member,
-            new RevisionBumpOptions(1),
-            (_, _) => RestoreKeyAction.Keep,
-            CancellationToken.None
-        );
+        RestoredDirBuilder.Build(source, directory, member, new RevisionBump(1), (_, _) => RestoreKeyAction.Keep, CancellationToken.None);
     }
 }

@@ -118,7 +118,7 @@ public sealed class InstallerTemplateTests : IDisposable
     {
         var derived = SpecFromKubeadmNode.Of(_node.Read(), new Uri("https://apiserver.cluster.local:6443"), inPlace: true);
         Assert.Empty(derived.LeftOut);
-        Assert.Empty(ClusterConfigFileLoader.ForeignClusterProblems(derived.Fields));
+        Assert.Empty(ConfigFile.ForeignClusterProblems(derived.Fields));
         return derived.Fields;
     }
 }

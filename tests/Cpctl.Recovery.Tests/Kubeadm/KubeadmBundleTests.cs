@@ -156,7 +156,7 @@ public sealed class KubeadmBundleTests : IDisposable
             true,
             null
         );
-        var view = new EtcdClusterView { ClusterId = 1, Members = [source] };
+        var view = new ClusterView { ClusterId = 1, Members = [source] };
         var (file, backup) = (_node.Bundle + ".new", KubeadmBackupCollector.Read(_node.Read(), StoredKubeadmNode.Time));
         var snapshot = await File.ReadAllBytesAsync(_node.Snapshot, Cancellation);
         await new BackupBundleCreator(_node.Paths, StoredKubeadmNode.Time, "0.2.0").MakeAsync(

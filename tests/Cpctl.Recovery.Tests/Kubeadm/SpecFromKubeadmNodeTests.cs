@@ -191,7 +191,7 @@ public sealed class SpecFromKubeadmNodeTests : IDisposable
         Assert.Empty(derived.LeftOut);
         Assert.Equal("site.local", $"{derived.Fields["networking"]!["dnsDomain"]}");
         Assert.Equal("""{"maxPods":200,"seccompDefault":true,"kubeReserved":{"cpu":"1"}}""", derived.Fields["kubelet"]!.ToJsonString());
-        Assert.Equal("10.0.0.1", $"{KubeletSettingsTranslator.InPlace(_node.Read(), derived.Fields).Fields["kubelet"]!["address"]}");
+        Assert.Equal("10.0.0.1", $"{KubeletSettings.InPlace(_node.Read(), derived.Fields).Fields["kubelet"]!["address"]}");
     }
 
     [Fact]
@@ -224,7 +224,7 @@ public sealed class SpecFromKubeadmNodeTests : IDisposable
     private SpecFromKubeadmNode Derive(bool inPlace = false)
     {
         var derived = SpecFromKubeadmNode.Of(_node.Read(), new Uri("https://lb.example.org"), inPlace);
-        Assert.Empty(ClusterConfigFileLoader.ForeignClusterProblems(derived.Fields));
+        Assert.Empty(ConfigFile.ForeignClusterProblems(derived.Fields));
         return derived;
     }
 }

@@ -282,7 +282,7 @@ public sealed class ObjectRestoreTests : IDisposable
     public async Task Restore_WorkloadHadTwoPods_ReportsOnlyFewer(string status, string expected)
     {
         var web = Sample.Object("Deployment shop/web", "spec: {replicas: 8}, status: {replicas: 2}");
-        _live.Admit = obj => ObjectJson.Set(obj.Json, ["status"], YamlJsonConverter.Read(status));
+        _live.Admit = obj => ObjectJson.Set(obj.Json, ["status"], Yaml.Read(status));
 
         var result = await RunAsync([new(ObjectRestoreAction.Create, web, null, null)], Hurried);
 
@@ -344,7 +344,7 @@ public sealed class ObjectRestoreTests : IDisposable
     [Fact]
     public async Task Restore_PolicyRefusesOlderObjects_TheyAreLinkedBeforeItReturns()
     {
-        var policy = _settings with { Kind = new(RestoreAdmissionClassifier.Group, "v1", "Policy", "policies", IsNamespaced: true) };
+        var policy = _settings with { Kind = new(AdmissionRules.Group, "v1", "Policy", "policies", IsNamespaced: true) };
         var plan = await PlanAsync();
         var isInForce = false;
         _live.Refuse = (_, path, _) =>

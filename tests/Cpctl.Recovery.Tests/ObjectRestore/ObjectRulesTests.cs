@@ -205,10 +205,7 @@ public sealed class ObjectRulesTests
 
         var steps = ObjectRestorePlanner.Of([new(set, IsSelected: true) { Needs = [claim.Name] }, new(claim, IsSelected: false)], false);
 
-        Assert.Equal(
-            [RestoreCandidateSelector.Missing, "its claims are not chosen, so it gets new, EMPTY volumes"],
-            steps.Select(step => step.Note)
-        );
+        Assert.Equal([RestoreChoice.Missing, "its claims are not chosen, so it gets new, EMPTY volumes"], steps.Select(step => step.Note));
     }
 
     [Fact]
@@ -263,5 +260,5 @@ public sealed class ObjectRulesTests
         );
 
     private static void AreEqual(ApiObject expected, ApiObject actual) =>
-        Assert.Equal("", ObjectYamlDiffer.Between(expected.Name, expected.Json, actual.Json, showsSecrets: true));
+        Assert.Equal("", ObjectDiff.Between(expected.Name, expected.Json, actual.Json, showsSecrets: true));
 }

@@ -98,13 +98,13 @@ public sealed class ObjectReaderTests
     {
         var (from, to) = (Secret("hunter1"), Secret("hunter2"));
 
-        var diff = ObjectYamlDiffer.Between(from.Name, from.Json, to.Json, showsSecrets);
+        var diff = ObjectDiff.Between(from.Name, from.Json, to.Json, showsSecrets);
 
         Assert.Contains(expected, diff.Replace("'", "", StringComparison.Ordinal), StringComparison.Ordinal);
         Assert.Equal(showsSecrets, diff.Contains("hunter", StringComparison.Ordinal));
         Assert.Equal(
             showsSecrets,
-            ObjectYamlDiffer.Between(from.Name, from.Json, null, showsSecrets).Contains("hunter", StringComparison.Ordinal)
+            ObjectDiff.Between(from.Name, from.Json, null, showsSecrets).Contains("hunter", StringComparison.Ordinal)
         );
 
         static ApiObject Secret(string password) =>
@@ -121,7 +121,7 @@ public sealed class ObjectReaderTests
 
         Assert.Contains(
             "-      b: 1\n+    b: 1\n",
-            ObjectYamlDiffer.Between(from.Name, from.Json, to.Json, showsSecrets: false),
+            ObjectDiff.Between(from.Name, from.Json, to.Json, showsSecrets: false),
             StringComparison.Ordinal
         );
     }

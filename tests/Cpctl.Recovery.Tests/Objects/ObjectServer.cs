@@ -79,7 +79,7 @@ internal sealed class ObjectServer : HttpMessageHandler
         if (selector == "kube-aggregator.kubernetes.io/automanaged=onstart")
         {
             var specs = builtIn.DistinctBy(kind => kind.Group).Select(kind => $"{{spec: {{group: '{kind.Group}', version: v1}}}}");
-            return YamlJsonConverter.Read($"items: [{string.Join(", ", specs)}]")!.AsObject();
+            return Yaml.Read($"items: [{string.Join(", ", specs)}]")!.AsObject();
         }
 
         var resources = builtIn
@@ -89,7 +89,7 @@ internal sealed class ObjectServer : HttpMessageHandler
                 + $"{{name: {kind.Plural}/status, verbs: [get]}}"
             )
             .ToList();
-        return resources.Count == 0 ? null : YamlJsonConverter.Read($"resources: [{string.Join(", ", resources)}]")!.AsObject();
+        return resources.Count == 0 ? null : Yaml.Read($"resources: [{string.Join(", ", resources)}]")!.AsObject();
     }
 
     private static ObjectKind? KindAt(string path) =>

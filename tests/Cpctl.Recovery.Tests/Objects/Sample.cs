@@ -46,7 +46,7 @@ internal static class Sample
         var parts = name.Split(' ', '/');
         var obj = new ApiObject(
             Kinds.Single(kind => kind.Kind == parts[0]),
-            YamlJsonConverter.Read($"{{metadata: {{{metadata}}}, {fields}}}")!.AsObject()
+            Yaml.Read($"{{metadata: {{{metadata}}}, {fields}}}")!.AsObject()
         );
         obj.Metadata["name"] = parts[^1];
         if (parts.Length == 3)

@@ -33,7 +33,7 @@ public sealed class UnusualObjectTests
         var read = Assert.Single(found);
         Assert.Equal(spec, Encoding.UTF8.GetString(StrictJson.ToUtf8(read.Json["spec"]!)));
         Assert.True(JsonNode.DeepEquals(widget.Json["spec"], read.Json["spec"]));
-        Assert.Contains("+spec:", ObjectYamlDiffer.Between(read.Name, null, read.Json, showsSecrets: false), StringComparison.Ordinal);
+        Assert.Contains("+spec:", ObjectDiff.Between(read.Name, null, read.Json, showsSecrets: false), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -40,7 +40,7 @@ internal sealed class Disaster
         {
             var data = AnyData(histories[_random.Next(histories.Count)]);
             var holder = Machines[_random.Next(Machines.Count)];
-            var backup = new RecoveryBackupCandidate($"bundle{index}", null, data.Reported(0))
+            var backup = new BackupCandidate($"bundle{index}", null, data.Reported(0))
             {
                 Host = holder.Answers && index != asked && Chance(2) ? holder.Name : null,
                 IsAsked = index == asked,
@@ -54,7 +54,7 @@ internal sealed class Disaster
 
     public List<Machine> Machines { get; } = [];
 
-    public Dictionary<RecoveryBackupCandidate, Data> Backups { get; } = [];
+    public Dictionary<BackupCandidate, Data> Backups { get; } = [];
 
     /// <summary>What a command can see of the disaster.</summary>
     public RecoveryInventory Evidence { get; }

@@ -97,11 +97,9 @@ public sealed class NewestBackupFinderTests
     }
 
     /// <summary>Lists and verifies the chain's directory as if it were a bucket.</summary>
-    private static async Task<(
-        RecoveryBackupCandidate Listed,
-        RecoveryBackupCandidate Verified,
-        List<string> Problems
-    )> VerifyAsBucketAsync(StoredChain chain)
+    private static async Task<(BackupCandidate Listed, BackupCandidate Verified, List<string> Problems)> VerifyAsBucketAsync(
+        StoredChain chain
+    )
     {
         var listed = Assert.Single(await SurveyAsync(chain, "latest")) with { Location = "s3://backups/prod" };
         var access = StoredChain.Access with
@@ -117,6 +115,6 @@ public sealed class NewestBackupFinderTests
         return (listed, verified, problems);
     }
 
-    private static Task<IReadOnlyList<RecoveryBackupCandidate>> SurveyAsync(StoredChain chain, string? at) =>
+    private static Task<IReadOnlyList<BackupCandidate>> SurveyAsync(StoredChain chain, string? at) =>
         new NewestBackupFinder(at, null, TimeProvider.System).OfDirectoryAsync(chain.Place, Cancellation);
 }

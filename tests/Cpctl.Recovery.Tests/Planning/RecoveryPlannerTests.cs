@@ -111,7 +111,7 @@ public sealed class RecoveryPlannerTests
     [Fact]
     public void Judge_ABucketThatNobodyListed_ComesBeforeCopiesAndAfterDisks()
     {
-        RecoveryBackupCandidate bucket = new("s3://b", "latest", null);
+        BackupCandidate bucket = new("s3://b", "latest", null);
 
         Assert.Equal(bucket, Judge([Bare], Backup(50), bucket).Chosen!.Backup);
         Assert.EndsWith("it can't be compared, because a time is unknown", Line(Judge([Node(3, 9)], bucket)), StringComparison.Ordinal);
@@ -159,12 +159,12 @@ public sealed class RecoveryPlannerTests
 
     private static string Line(RecoveryDecision decision) => Assert.Single(RecoveryOptionText.Rejected(decision));
 
-    private static RecoveryDecision Judge(RecoveryHostState[] hosts, params RecoveryBackupCandidate[] backups) =>
+    private static RecoveryDecision Judge(RecoveryHostState[] hosts, params BackupCandidate[] backups) =>
         RecoveryPlanner.Judge(new(hosts, backups));
 
     private static LastEtcdWrite At(int second) => new(DateTimeOffset.UnixEpoch.AddSeconds(second), "a", second);
 
-    private static RecoveryBackupCandidate Backup(int second) => new($"b{second}", null, At(second));
+    private static BackupCandidate Backup(int second) => new($"b{second}", null, At(second));
 
     /// <summary>A node that reaches no other.</summary>
     private static RecoveryHostState Node(int number, int second, Func<SurvivingMember, SurvivingMember>? change = null, int voters = 3)

@@ -15,10 +15,7 @@ public sealed class AddedFilesTests
 {
     private const string Copy = "cpctl-20270101T000000Z-cp1.tar";
 
-    private static readonly ClusterKeySet Stranger = ClusterKeySet.Create(
-        new PkiSettings { Endpoint = "10.0.0.9:6443" },
-        TimeProvider.System
-    );
+    private static readonly SignerSet Stranger = SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System);
 
     [Theory]
     [InlineData("epoch", "99")]
@@ -104,8 +101,8 @@ public sealed class AddedFilesTests
             using var chain = await StoredChain.CreateAsync();
             var second = chain.History with { Epoch = 2, EtcdClusterId = "aa" };
             await chain.AddBundleAsync(second, StoredChain.TimeOf(40));
-            List<BackupSegment> genuine = [.. chain.Segments, chain.AddSegment(second, StoredChain.TimeOf(50))];
-            EtcdClusterIncarnation[] histories = [chain.History, second, second with { Epoch = 7, EtcdClusterId = "ff" }];
+            List<Segment> genuine = [.. chain.Segments, chain.AddSegment(second, StoredChain.TimeOf(50))];
+            EtcdLineage[] histories = [chain.History, second, second with { Epoch = 7, EtcdClusterId = "ff" }];
             for (var count = 0; count < 8; count++)
                 AddFile(chain, genuine, histories[random.Next(3)], random);
 
@@ -118,7 +115,7 @@ public sealed class AddedFilesTests
         }
     }
 
-    private static void AddFile(StoredChain chain, List<BackupSegment> genuine, EtcdClusterIncarnation history, Random random)
+    private static void AddFile(StoredChain chain, List<Segment> genuine, EtcdLineage history, Random random)
     {
         var (after, time, model) = (random.Next(6, 16), StoredChain.TimeOf(random.Next(-20, 90)), genuine[random.Next(genuine.Count)]);
         switch (random.Next(4))

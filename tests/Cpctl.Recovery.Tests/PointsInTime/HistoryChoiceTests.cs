@@ -10,7 +10,7 @@ public sealed class HistoryChoiceTests
 {
     private static DateTimeOffset At(int minutes) => StoredChain.Start.AddMinutes(minutes);
 
-    private static EtcdClusterIncarnation Epoch(StoredChain chain, long epoch, string etcd) =>
+    private static EtcdLineage Epoch(StoredChain chain, long epoch, string etcd) =>
         chain.History with
         {
             Epoch = epoch,

@@ -69,7 +69,7 @@ public sealed class PointInTimeReaderTests
         File.Delete(file);
         var other = fault switch
         {
-            "forged" => chain.Seal(1, by: ClusterKeySet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System)),
+            "forged" => chain.Seal(1, by: SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System)),
             "foreign" => chain.Seal(1, header => header with { History = chain.History with { Epoch = 2 } }),
             "newer" => chain.Seal(1, header => header with { FormatVersion = 2 }),
             "relinked" => chain.Seal(1, header => header with { Previous = header.Previous![..8] + new string('0', 56) }),

@@ -25,7 +25,7 @@ internal sealed class StoredChain : IDisposable
 
     public static DateTimeOffset Start { get; } = new(2026, 1, 2, 3, 5, 0, TimeSpan.Zero);
 
-    public List<BackupSegment> Segments { get; } = [];
+    public List<Segment> Segments { get; } = [];
 
     public string Place => _sample.At("backups");
 
@@ -34,9 +34,9 @@ internal sealed class StoredChain : IDisposable
 
     public string KeyFile => _sample.At("key");
 
-    public ClusterKeySet Signers => _sample.Signers;
+    public SignerSet Signers => _sample.Signers;
 
-    public EtcdClusterIncarnation History => new(Signers.ClusterId, "6e3bd23ae5f1eae0", 1);
+    public EtcdLineage History => new(Signers.ClusterId, "6e3bd23ae5f1eae0", 1);
 
     public static BackupOpenDependencies Access { get; } =
         new(
@@ -62,7 +62,7 @@ internal sealed class StoredChain : IDisposable
     }
 
     /// <summary>Stores the sample bundle as one of a history, and returns its path.</summary>
-    public async Task<string> AddBundleAsync(EtcdClusterIncarnation history, DateTimeOffset verified)
+    public async Task<string> AddBundleAsync(EtcdLineage history, DateTimeOffset verified)
     {
         BundleManifest? manifest = null;
         var bundle = await _sample.BuildAsync(made =>
@@ -81,11 +81,11 @@ internal sealed class StoredChain : IDisposable
     }
 
     /// <summary>Stores a segment with the revisions 9 and 10 in another history.</summary>
-    public BackupSegment AddSegment(EtcdClusterIncarnation history, DateTimeOffset until, ClusterKeySet? by = null) =>
+    public Segment AddSegment(EtcdLineage history, DateTimeOffset until, SignerSet? by = null) =>
         Store(Seal(0, header => header with { History = history, Until = until }, by));
 
     /// <summary>Odd revisions create a ConfigMap in the namespace shop, and even ones delete it and create a Secret in another.</summary>
-    public BackupSegment Seal(int index, Func<SegmentHeader, SegmentHeader>? change = null, ClusterKeySet? by = null)
+    public Segment Seal(int index, Func<SegmentHeader, SegmentHeader>? change = null, SignerSet? by = null)
     {
         var (body, after) = (new ProtoWriter(), 8 + (2 * index));
         Add(after + 1, $"/registry/configmaps/shop/c{after + 1}", isDeletion: false);
@@ -102,7 +102,7 @@ internal sealed class StoredChain : IDisposable
             Previous = index == 0 ? null : Segments[index - 1].Hash,
             LeftOut = [],
         };
-        return BackupSegment.Seal(
+        return Segment.Seal(
             change?.Invoke(header) ?? header,
             body.Written,
             by ?? Signers,
@@ -124,16 +124,16 @@ internal sealed class StoredChain : IDisposable
 
     public static DateTimeOffset TimeOf(long revision) => Start.AddSeconds(10 * (revision - 8));
 
-    public string FileOf(BackupSegment segment) => Path.Combine(Place, segment.Header.History.Folder, segment.Name.ToString());
+    public string FileOf(Segment segment) => Path.Combine(Place, segment.Header.History.Folder, segment.Name.ToString());
 
     /// <param name="history">The folder, if it is not the segment's own.</param>
-    public BackupSegment Store(BackupSegment segment, EtcdClusterIncarnation? history = null)
+    public Segment Store(Segment segment, EtcdLineage? history = null)
     {
         Write(history ?? segment.Header.History, segment.Name, segment.Content);
         return segment;
     }
 
-    public void Write(EtcdClusterIncarnation history, SegmentName name, byte[] content)
+    public void Write(EtcdLineage history, SegmentName name, byte[] content)
     {
         Directory.CreateDirectory(Path.Combine(Place, history.Folder));
         File.WriteAllBytes(Path.Combine(Place, history.PathOf(name)), content);

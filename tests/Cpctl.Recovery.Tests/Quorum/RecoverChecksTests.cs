@@ -22,7 +22,7 @@ public sealed class RecoverChecksTests : IDisposable
     [Fact]
     public async Task Preflight_TheOthersAreThere_NotesNothing()
     {
-        await RefusedAsync(new QuorumRecoveryPreflightPhase(_node.Recovery, _node.Record, BackAsync));
+        await RefusedAsync(new PreflightPhase(_node.Recovery, _node.Record, BackAsync));
 
         Assert.Null(SavedRecoverySettings.TryLoad(_node.Paths));
     }
@@ -55,13 +55,13 @@ public sealed class RecoverChecksTests : IDisposable
             catch (OperationCanceledException)
             {
                 var isBack = File.Exists(_node.Paths.Manifest("etcd-r1"));
-                Assert.True(!isBack || RecoveryAbortMarkerFile.Objection(files, "the recovery", "--abort") is { Code: ExitCode.Refused });
+                Assert.True(!isBack || AbortMarker.Objection(files, "the recovery", "--abort") is { Code: ExitCode.Refused });
             }
 
             await new QuorumRecoveryAbort(_node.Recovery).RunAsync(Silent, Cancellation);
             Assert.Null(SavedRecoverySettings.TryLoad(_node.Paths));
-            Assert.Null(RecoveryAbortMarkerFile.Objection(files, "the recovery", "--abort"));
-            Assert.Equal(StaticPodsStoppedForRecovery.Order.Count, Directory.GetFiles(_node.Paths.ManifestsDirectory).Length);
+            Assert.Null(AbortMarker.Objection(files, "the recovery", "--abort"));
+            Assert.Equal(StoppedManifests.Order.Count, Directory.GetFiles(_node.Paths.ManifestsDirectory).Length);
         }
     }
 

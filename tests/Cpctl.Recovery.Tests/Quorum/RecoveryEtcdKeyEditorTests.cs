@@ -27,7 +27,7 @@ public sealed class RecoveryEtcdKeyEditorTests
         var expected = JsonNode.Parse(
             $$$$"""
             {"metadata":{"name":"cluster","annotations":{"cpctl.dev/rotate":"etcd/1"}},"spec":{"version":"v1.20.2"},
-             "status":{"latestRevision":7,"nodes":[{"name":"cp1"}],"etcd":{"clusterId":"{{{{EtcdIdFormatter.ToText(
+             "status":{"latestRevision":7,"nodes":[{"name":"cp1"}],"etcd":{"clusterId":"{{{{MemberId.ToText(
                 Member.ClusterId
             )}}}}","epoch":5,"members":[],"alarms":[]}}}
             """

@@ -25,7 +25,7 @@ internal sealed class RecoveryNode : IDisposable
         Identity.Save(_node.Paths);
         Data(_node.Paths.EtcdDataDirectory);
         MemberIdentity.First("cp1", Old.PeerUrl, 4, Old.Token).Save(_node.Paths.MembershipFile);
-        foreach (var component in StaticPodsStoppedForRecovery.Order)
+        foreach (var component in StoppedManifests.Order)
         {
             TemporaryNode.Write(
                 _node.Paths.Manifest($"{component}-r1"),
@@ -51,8 +51,8 @@ internal sealed class RecoveryNode : IDisposable
     public void Replayed()
     {
         Record.Save(Paths);
-        foreach (var component in StaticPodsStoppedForRecovery.Order)
-            new StaticPodsStoppedForRecovery(Paths, Recovery.Files).TakeAway(component);
+        foreach (var component in StoppedManifests.Order)
+            new StoppedManifests(Paths, Recovery.Files).TakeAway(component);
         Data(Recovery.Files.Copy);
         File.WriteAllText(Recovery.Files.Replayed, "1");
     }
@@ -67,14 +67,7 @@ internal sealed class RecoveryNode : IDisposable
     {
         var built = Path.Combine(Paths.Root, "built");
         using var source = new FileByteSource(Path.Combine(AppContext.BaseDirectory, "Data", "snapshot.db"));
-        RestoredDataDirectoryBuilder.Build(
-            source,
-            built,
-            Old,
-            new RevisionBumpOptions(1),
-            (_, _) => RestoreKeyAction.Keep,
-            CancellationToken.None
-        );
+        RestoredDirBuilder.Build(source, built, Old, new RevisionBump(1), (_, _) => RestoreKeyAction.Keep, CancellationToken.None);
         Directory.CreateDirectory(directory);
         Directory.Move(Path.Combine(built, "member"), Path.Combine(directory, "member"));
         Directory.Delete(built);

@@ -24,7 +24,7 @@ public sealed class WalReplayEtcdTests
     [Fact]
     public void Manifest_NodesEtcd_RunsOnTheCopyForThisMachineAlone()
     {
-        var pod = YamlJsonConverter.Read(WalReplayEtcd.Manifest(Node, "/var/lib/cpctl/recovery/etcd"))!;
+        var pod = Yaml.Read(WalReplayEtcd.Manifest(Node, "/var/lib/cpctl/recovery/etcd"))!;
         var container = pod["spec"]!["containers"]![0]!;
         var command = container["command"]!.AsArray().Select(argument => (string)argument!).ToList();
 

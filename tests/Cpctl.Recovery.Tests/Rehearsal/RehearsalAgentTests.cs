@@ -14,7 +14,7 @@ public sealed class RehearsalAgentTests
     private readonly FakeKubernetes _api = new();
     private readonly FakeTimeProvider _time = new(new DateTimeOffset(2026, 1, 1, 12, 0, 0, TimeSpan.Zero));
     private readonly List<string> _ran = [];
-    private Func<IReadOnlyList<UpgradeRehearsalFinding>> _findings = () => [];
+    private Func<IReadOnlyList<RehearsalFinding>> _findings = () => [];
 
     public RehearsalAgentTests() =>
         _api.Put(
@@ -34,7 +34,7 @@ public sealed class RehearsalAgentTests
 
     private ControlPlane Stored => _api.Get(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName);
 
-    private UpgradeRehearsalStatus Result => Stored.Status!.Upgrade!.Rehearsal!;
+    private RehearsalStatus Result => Stored.Status!.Upgrade!.Rehearsal!;
 
     [Fact]
     public async Task Round_AFollowerGoesFirst_AndNobodyRepeatsAResult()
@@ -44,7 +44,7 @@ public sealed class RehearsalAgentTests
         await RoundsAsync(agents, 0, 60, 60);
 
         Assert.Equal(["cp2"], _ran);
-        Assert.Equal((UpgradeRehearsalPhases.Passed, "v1.34.3"), (Result.Phase, Result.Version));
+        Assert.Equal((RehearsalPhases.Passed, "v1.34.3"), (Result.Phase, Result.Version));
     }
 
     [Fact]
@@ -62,16 +62,16 @@ public sealed class RehearsalAgentTests
         _findings = () => throw new IOException("no room");
 
         await RoundsAsync(agents, 0, 0, 30, 0, 59);
-        Assert.Equal((2, UpgradeRehearsalPhases.Failed, "on cp2, no room"), (_ran.Count, Result.Phase, Result.Message));
+        Assert.Equal((2, RehearsalPhases.Failed, "on cp2, no room"), (_ran.Count, Result.Phase, Result.Message));
 
         _findings = () => [];
         await RoundsAsync(agents, 1);
-        Assert.Equal(UpgradeRehearsalPhases.Passed, Result.Phase);
+        Assert.Equal(RehearsalPhases.Passed, Result.Phase);
     }
 
     [Theory]
-    [InlineData(false, 5, UpgradeRehearsalPhases.Skipped)]
-    [InlineData(true, 6, UpgradeRehearsalPhases.Failed)]
+    [InlineData(false, 5, RehearsalPhases.Skipped)]
+    [InlineData(true, 6, RehearsalPhases.Failed)]
     public async Task Round_TheRehearsalNeverWorks_IsSkippedUnlessTheSpecAsksForIt(bool isAsked, int attempts, string phase)
     {
         var cluster = Stored;
@@ -85,9 +85,9 @@ public sealed class RehearsalAgentTests
     }
 
     [Theory]
-    [InlineData("cp2", 0, UpgradeRehearsalPhases.Failed)]
-    [InlineData("cp3", 14 * 60, UpgradeRehearsalPhases.Running)]
-    [InlineData("cp3", 15 * 60, UpgradeRehearsalPhases.Passed)]
+    [InlineData("cp2", 0, RehearsalPhases.Failed)]
+    [InlineData("cp3", 14 * 60, RehearsalPhases.Running)]
+    [InlineData("cp3", 15 * 60, RehearsalPhases.Passed)]
     public async Task Round_ARehearsalWasInterrupted_ItsAgentSaysSoOrAnotherTakesOver(string node, int seconds, string phase)
     {
         var begun = RehearsalStatusWriter.Begun(Stored.Spec, "v1.33.4", node, _time.GetUtcNow());
@@ -114,7 +114,7 @@ public sealed class RehearsalAgentTests
             [
                 .. Enumerable
                     .Range(0, 30)
-                    .Select(at => new UpgradeRehearsalFinding
+                    .Select(at => new RehearsalFinding
                     {
                         Object = $"o{at}",
                         Message = "m",
@@ -124,7 +124,7 @@ public sealed class RehearsalAgentTests
 
         await RoundsAsync([AgentOf("cp2")], 0);
 
-        Assert.Equal((UpgradeRehearsalPhases.Harmful, "o25: m; o26: m; o27: m; and 2 more"), (Result.Phase, Result.Message));
+        Assert.Equal((RehearsalPhases.Harmful, "o25: m; o26: m; o27: m; and 2 more"), (Result.Phase, Result.Message));
         Assert.Equal((20, "o25"), (Result.Findings.Count, Result.Findings[0].Object));
     }
 
@@ -133,7 +133,7 @@ public sealed class RehearsalAgentTests
         var identity = new NodeIdentity(node, "10.0.0.1", NodeRole.ControlPlane, Guid.Empty, "10.0.0.9:6443");
         return new(new AgentControllerContext(_api, identity, () => cached ?? Stored), RehearseAsync, _time);
 
-        Task<IReadOnlyList<UpgradeRehearsalFinding>> RehearseAsync(ControlPlaneSpec spec, CancellationToken cancellationToken)
+        Task<IReadOnlyList<RehearsalFinding>> RehearseAsync(ControlPlaneSpec spec, CancellationToken cancellationToken)
         {
             _ran.Add(node);
             return Task.FromResult(_findings());

@@ -151,7 +151,7 @@ public sealed class RehearsalComparisonTests
     [Fact]
     public void Text_ManyFindings_GivesTheVerdictFirstAndAFewExamples()
     {
-        var finding = new UpgradeRehearsalFinding
+        var finding = new RehearsalFinding
         {
             Kind = "Rollout",
             Harmful = true,

@@ -27,10 +27,10 @@ public sealed class DisruptionLockRunnerTests
         );
 
         Assert.Equal((runs, runs), (hasRun, step.Task.IsCompleted));
-        Assert.True((await new DisruptionGateClient(etcd, time).ReadAsync([], TestContext.Current.CancellationToken)).Record.IsEmpty);
+        Assert.True((await new GateClient(etcd, time).ReadAsync([], TestContext.Current.CancellationToken)).Record.IsEmpty);
     }
 
-    private static EtcdClusterView View(ulong leader, ulong third) =>
+    private static ClusterView View(ulong leader, ulong third) =>
         new()
         {
             ClusterId = 7,
@@ -47,7 +47,7 @@ public sealed class DisruptionLockRunnerTests
         );
 
     /// <summary>The gate's key in memory, for a single writer.</summary>
-    private sealed class MemoryStore(EtcdClusterView view) : IDisruptionGateStore
+    private sealed class MemoryStore(ClusterView view) : IDisruptionGateStore
     {
         private EtcdKeyValue? _value;
 
@@ -56,11 +56,11 @@ public sealed class DisruptionLockRunnerTests
 
         public Task<bool> SwapAsync(byte[] record, long revision, CancellationToken cancellationToken)
         {
-            _value = new EtcdKeyValue(EtcdDisruptionGateStore.Key, record, 1, revision + 1, 1);
+            _value = new EtcdKeyValue(EtcdGateStore.Key, record, 1, revision + 1, 1);
             return Task.FromResult(true);
         }
 
-        public Task<EtcdClusterView> ObserveAsync(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken) =>
+        public Task<ClusterView> ObserveAsync(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken) =>
             Task.FromResult(view);
     }
 }

@@ -36,7 +36,7 @@ public sealed class FailOpenWebhooksPhaseTests
             new AdmissionWebhookOrPolicy
             {
                 Metadata = new() { Name = "gate" },
-                Webhooks = YamlJsonConverter.Read(Webhooks)!.AsArray(),
+                Webhooks = Yaml.Read(Webhooks)!.AsArray(),
             }
         );
         var patches = 0;

@@ -11,17 +11,14 @@ namespace Cpctl.Recovery.Tests.Restore;
 [Trait("Category", "Unit")]
 public sealed class OldClusterProbeTests
 {
-    private static readonly ClusterKeySet Signers = ClusterKeySet.Create(
-        new PkiSettings { Endpoint = "10.0.0.1:6443" },
-        TimeProvider.System
-    );
+    private static readonly SignerSet Signers = SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.1:6443" }, TimeProvider.System);
 
     [Fact]
     public void IsOf_AnsweredByTheClustersOwnEtcd_True()
     {
         using var node = new TemporaryNode();
         var settings = new PkiSettings { Endpoint = "10.0.0.1:6443" };
-        NodeCredentialWriter.EnsureControlPlane(
+        NodeCredentials.EnsureControlPlane(
             Signers,
             settings,
             new NodeIdentity("cp1", "10.0.0.1", NodeRole.ControlPlane, Signers.ClusterId, settings.Endpoint),

@@ -20,14 +20,14 @@ public sealed class ReleasedBundleTests
     public async Task Bundle_OfARelease_GivesItsKeysObjectsAndADataDirectory(string commit)
     {
         using var release = new ReleaseFixture(commit);
-        var signers = ClusterKeySet.TryLoad(release.Paths)!;
+        var signers = SignerSet.TryLoad(release.Paths)!;
 
         using var backup = await OpenedBackup.OpenAsync(StoredChain.Access, new(release.Bundle, null, []), Cancellation);
         var spec = new RestoredSpec("192.0.2.1:6443", "cpctl:test", backup.Facts.LatestRevision, backup.Facts.Epoch + 1);
         backup.Build(spec, release.Paths.EtcdDataDirectory, new RestoredMember("new", "https://192.0.2.1:2380", "token"), Cancellation);
 
         Assert.Equal(commit != "6eba5cd9", backup.Bundle.Origin.IsSignedBy(signers.Cluster));
-        Assert.Null(BackupOriginVerifier.Objection(backup.Bundle.Origin, signers.Cluster.Active.Pin));
+        Assert.Null(BackupOriginRule.Objection(backup.Bundle.Origin, signers.Cluster.Active.Pin));
         Assert.Equal(signers.ToJson(), backup.Bundle.Signers.ToJson());
         Assert.Equal(release.List(ResourceTypes.ControlPlanes).Single().Metadata.Uid, backup.Facts.ControlPlane.Metadata.Uid);
         Assert.Equal(["cp1"], backup.Facts.ControlPlaneNodes.Select(node => node.Metadata.Name));

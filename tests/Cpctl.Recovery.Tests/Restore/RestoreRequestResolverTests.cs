@@ -21,7 +21,7 @@ public sealed class RestoreRequestResolverTests : IDisposable
     private readonly TemporaryNode _node = new();
     private readonly FakeHost _host = new() { HostName = "Fresh1" };
     private string? _virtualAddress;
-    private EtcdRevisionFloor _floor = EtcdRevisionFloor.None;
+    private RevisionFloor _floor = RevisionFloor.None;
     private bool _isOfFirstRelease;
     private (long Keys, long Bytes) _live;
     private readonly FakeCri _cri = new() { Images = { "local/cpctl:old" } };
@@ -300,7 +300,7 @@ public sealed class RestoreRequestResolverTests : IDisposable
         Assert.Equal(isBegun, remedy.Contains("cpctl reset", StringComparison.Ordinal));
     }
 
-    private Task<BootstrapRequestResolver.ResolvedBootstrapRequest> ResolveAsync(
+    private Task<BootstrapRequestResolver.BootstrapInput> ResolveAsync(
         string backup = Backup,
         string? name = null,
         RunningSourceClusterState? old = null,

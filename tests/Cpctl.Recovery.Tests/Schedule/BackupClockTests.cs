@@ -40,7 +40,7 @@ public sealed class BackupClockTests
     [Fact]
     public void Report_NoneYetAndALeaderBeforeWasADayAhead_IsStaleAfterOneTurnAllTheSame()
     {
-        var before = new BackupSummaryStatus { StaleAt = Now.AddDays(1) };
+        var before = new BackupStatus { StaleAt = Now.AddDays(1) };
 
         Assert.Equal(BackupDueRule.StaleAt(Hourly, Now), Report(new BackupHistory([], Now), before, Now)!.StaleAt);
     }
@@ -53,7 +53,7 @@ public sealed class BackupClockTests
             .Seeded()
             .Sample((seed, agent, server) => new SimulatedSchedule(new Random((int)seed), agent, server).Run(), iter: cases);
 
-    private static BackupSummaryStatus? Report(BackupHistory history, BackupSummaryStatus? before, DateTimeOffset now) =>
+    private static BackupStatus? Report(BackupHistory history, BackupStatus? before, DateTimeOffset now) =>
         BackupStatusBuilder.Of(
             new ControlPlane
             {
@@ -92,7 +92,7 @@ public sealed class BackupClockTests
         private DateTimeOffset _newest = DateTimeOffset.MinValue;
         private DateTimeOffset _leads = Now;
         private DateTimeOffset _fails;
-        private BackupSummaryStatus? _status;
+        private BackupStatus? _status;
         private int _leaderDays;
         private int _made;
 

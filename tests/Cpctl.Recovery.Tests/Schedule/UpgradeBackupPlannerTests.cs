@@ -69,7 +69,7 @@ public sealed class UpgradeBackupPlannerTests
             [
                 .. from node in nodes.Split(' ')
                 let good = node[0] == '0' ? null : (long?)(node[0] - '0')
-                select new RolloutNodeState
+                select new RolloutNode
                 {
                     Name = node,
                     LastGood = good,

@@ -56,7 +56,7 @@ public sealed class BackupFreshnessRuleTests
             },
             Status = new ControlPlaneStatus
             {
-                Backup = new BackupSummaryStatus
+                Backup = new BackupStatus
                 {
                     LastVerifiedAt = verifiedHour is { } hour ? Now.AddHours(hour) : null,
                     StaleAt = staleHour is { } stale ? Now.AddHours(stale) : null,

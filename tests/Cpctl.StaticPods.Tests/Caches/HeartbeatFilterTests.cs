@@ -59,7 +59,7 @@ public sealed class HeartbeatFilterTests
     [InlineData(WatchEventType.Deleted, false)]
     public void ForgetDeleted_ANodeWithAWrongClock_IsKnownUntilItIsDeleted(WatchEventType type, bool isKnown)
     {
-        var clocks = new NodeClockOffsetTracker(new FakeTimeProvider(Now));
+        var clocks = new NodeClocks(new FakeTimeProvider(Now));
         clocks.Receive(Node(3630));
         var node = clocks.Receive(Node(3600));
 

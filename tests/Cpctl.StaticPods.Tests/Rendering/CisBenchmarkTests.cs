@@ -172,9 +172,9 @@ public sealed class CisBenchmarkTests
         public Flags Etcd => new(TestSpecs.File(_spec, "/etcd-r1.yaml"));
 
         public JsonNode Scheduler =>
-            YamlJsonConverter.Read(TestSpecs.Filled(_spec).Single(file => file.Component == "kube-scheduler" && !file.IsManifest).Text)!;
+            Yaml.Read(TestSpecs.Filled(_spec).Single(file => file.Component == "kube-scheduler" && !file.IsManifest).Text)!;
 
-        public JsonNode KubeletConfiguration => YamlJsonConverter.Read(TestSpecs.File(_spec, "/var/lib/kubelet/config.yaml"))!;
+        public JsonNode KubeletConfiguration => Yaml.Read(TestSpecs.File(_spec, "/var/lib/kubelet/config.yaml"))!;
 
         public string KubeletArguments => TestSpecs.File(_spec, "/cpctl.env");
 
@@ -187,7 +187,7 @@ public sealed class CisBenchmarkTests
     /// <summary>The command line of a manifest's only container.</summary>
     private sealed class Flags(string manifest)
     {
-        private readonly Dictionary<string, string> _values = YamlJsonConverter.Read(manifest)!["spec"]!["containers"]![0]!["command"]!
+        private readonly Dictionary<string, string> _values = Yaml.Read(manifest)!["spec"]!["containers"]![0]!["command"]!
             .AsArray()
             .Select(argument => argument!.ToString())
             .Where(argument => argument.StartsWith("--", StringComparison.Ordinal) && argument.Contains('=', StringComparison.Ordinal))

@@ -28,7 +28,7 @@ public class ComponentFlagTests
         )
         {
             var manifest = TestSpecs.Filled(spec).Single(file => file.Component == component && file.IsManifest).Text;
-            var command = YamlJsonConverter.Read(manifest)!["spec"]!["containers"]![0]!["command"]!
+            var command = Yaml.Read(manifest)!["spec"]!["containers"]![0]!["command"]!
                 .AsArray()
                 .Select(argument => (string)argument!)
                 .SkipWhile(argument => argument != component)

@@ -53,10 +53,7 @@ public sealed class GracefulShutdownTests
     {
         var pooled = TestSpecs.Facts with
         {
-            PoolKubelets = new Dictionary<string, NodePoolKubeletOverrides>(StringComparer.Ordinal)
-            {
-                ["cp2"] = new("id", Spec(Enabled).Kubelet!),
-            },
+            PoolKubelets = new Dictionary<string, PoolKubelet>(StringComparer.Ordinal) { ["cp2"] = new("id", Spec(Enabled).Kubelet!) },
         };
         string[] expected = ["cpctl-agent 20", "etcd 20", "kube-apiserver 65"];
 
@@ -93,14 +90,14 @@ public sealed class GracefulShutdownTests
     private static ControlPlaneSpec Spec(string kubelet) =>
         TestSpecs.Spec("v1.34.3") with
         {
-            Kubelet = new KubeletSpec { Configuration = YamlJsonConverter.Read(kubelet)!.AsObject() },
+            Kubelet = new KubeletSpec { Configuration = Yaml.Read(kubelet)!.AsObject() },
         };
 
     private static JsonNode Kubelet(RevisionContent content) =>
-        YamlJsonConverter.Read(content.Files.Single(file => file.Path == "/var/lib/kubelet/config.yaml").Text)!;
+        Yaml.Read(content.Files.Single(file => file.Path == "/var/lib/kubelet/config.yaml").Text)!;
 
     private static JsonNode Pod(RevisionFile file) =>
-        YamlJsonConverter.Read(file.Text.Replace(NodePlaceholders.SlotPort, "6444", StringComparison.Ordinal))!["spec"]!;
+        Yaml.Read(file.Text.Replace(NodePlaceholders.SlotPort, "6444", StringComparison.Ordinal))!["spec"]!;
 
     private static IEnumerable<string> Hooked(RevisionContent content) =>
         content

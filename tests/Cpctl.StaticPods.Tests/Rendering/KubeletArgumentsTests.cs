@@ -52,7 +52,7 @@ public sealed class KubeletArgumentsTests
         spec.Kubelet = new KubeletSpec { ExtraArgs = new Dictionary<string, string> { [flag] = "external" } };
 
         string[] expected = isTaken ? [] : [$"spec.kubelet.extraArgs.{flag}"];
-        var problems = ControlPlaneSpecValidator.Check(spec, [], []);
+        var problems = SpecRules.Check(spec, [], []);
 
         Assert.Equal(expected, problems.Select(problem => problem.Path));
         Assert.All(problems, problem =>
@@ -66,7 +66,7 @@ public sealed class KubeletArgumentsTests
         var spec = TestSpecs.Spec("v1.30.0");
         spec.Kubelet = new KubeletSpec { ExtraArgs = new Dictionary<string, string> { ["container-runtime"] = "remote" } };
 
-        Assert.Contains("is set by cpctl", Assert.Single(ControlPlaneSpecValidator.Check(spec, [], [])).What, StringComparison.Ordinal);
+        Assert.Contains("is set by cpctl", Assert.Single(SpecRules.Check(spec, [], [])).What, StringComparison.Ordinal);
     }
 
     private static Gen<char> OneOf(string characters) => Gen.Int[0, characters.Length - 1].Select(i => characters[i]);

@@ -17,7 +17,7 @@ public class ManifestTests
     public void Render_StaticPod_IsNamedAsItsFileAndLabelled(string component)
     {
         var file = Files.Single(file => file.Component == component && file.IsManifest);
-        var pod = YamlJsonConverter.Read(file.Text)!;
+        var pod = Yaml.Read(file.Text)!;
 
         Assert.Equal($"/etc/kubernetes/manifests/{pod["metadata"]!["name"]}.yaml", file.Path);
         Assert.Equal(StaticPod.Of(component)!.Namespace, (string?)pod["metadata"]!["namespace"]);
@@ -42,7 +42,7 @@ public class ManifestTests
     [MemberData(nameof(Components))]
     public void Render_StaticPod_MountsEveryVolumeItHas(string component)
     {
-        var pod = YamlJsonConverter.Read(Files.Single(file => file.Component == component && file.IsManifest).Text)!;
+        var pod = Yaml.Read(Files.Single(file => file.Component == component && file.IsManifest).Text)!;
 
         Assert.Equal(
             pod["spec"]!["volumes"]!.AsArray().Select(volume => (string?)volume!["name"]),
@@ -112,9 +112,7 @@ public class ManifestTests
     /// <summary>Returns the mounts of a component's container, mapping each container path to its host path.</summary>
     private static Dictionary<string, string> Mounts(string component)
     {
-        var volumes = YamlJsonConverter.Read(Files.Single(file => file.Component == component && file.IsManifest).Text)!["spec"]![
-            "volumes"
-        ]!.AsArray();
+        var volumes = Yaml.Read(Files.Single(file => file.Component == component && file.IsManifest).Text)!["spec"]!["volumes"]!.AsArray();
         return Container(component)["volumeMounts"]!
             .AsArray()
             .ToDictionary(
@@ -125,7 +123,7 @@ public class ManifestTests
     }
 
     private static JsonNode Container(string component) =>
-        YamlJsonConverter.Read(Files.Single(file => file.Component == component && file.IsManifest).Text)!["spec"]!["containers"]![0]!;
+        Yaml.Read(Files.Single(file => file.Component == component && file.IsManifest).Text)!["spec"]!["containers"]![0]!;
 
     private static string[] Command(string component) =>
         [.. Container(component)["command"]!.AsArray().Select(argument => (string)argument!)];

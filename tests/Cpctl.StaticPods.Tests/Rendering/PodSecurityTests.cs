@@ -32,7 +32,7 @@ public class PodSecurityTests
     public void Render_StaticPod_MayDoNoMoreThanItsComponentNeeds(string component)
     {
         var manifests = TestSpecs.Filled(TestSpecs.Spec(), slotPort: 6445).Where(file => file.IsManifest);
-        var spec = YamlJsonConverter.Read(manifests.Single(file => file.Component == component).Text)!["spec"]!;
+        var spec = Yaml.Read(manifests.Single(file => file.Component == component).Text)!["spec"]!;
 
         Assert.Equal("""{"seccompProfile":{"type":"RuntimeDefault"}}""", spec["securityContext"]!.ToJsonString());
         Assert.Null(spec["initContainers"]);
@@ -51,9 +51,9 @@ public class PodSecurityTests
         var spec = TestSpecs.Spec();
         spec.Scheduler.ExtraArgs = new Dictionary<string, string>(StringComparer.Ordinal) { ["tls-cert-file"] = file };
 
-        var pod = YamlJsonConverter.Read(
-            TestSpecs.Filled(spec).Single(one => one is { Component: ComponentNames.Scheduler, IsManifest: true }).Text
-        )!["spec"]!;
+        var pod = Yaml.Read(TestSpecs.Filled(spec).Single(one => one is { Component: ComponentNames.Scheduler, IsManifest: true }).Text)![
+            "spec"
+        ]!;
 
         Assert.Contains(pod["volumes"]!.AsArray(), volume => (string?)volume!["hostPath"]!["path"] == mounted);
 
@@ -70,7 +70,7 @@ public class PodSecurityTests
         var manifests = TestSpecs.Filled(TestSpecs.Spec(), slotPort: 6445).Where(file => file.IsManifest).ToArray();
         foreach (var component in new[] { ComponentNames.Scheduler, ComponentNames.ControllerManager })
         {
-            var spec = YamlJsonConverter.Read(manifests.Single(file => file.Component == component).Text)!["spec"]!;
+            var spec = Yaml.Read(manifests.Single(file => file.Component == component).Text)!["spec"]!;
             var mounts = spec["containers"]![0]!["volumeMounts"]!.AsArray();
 
             Assert.NotEmpty(mounts);

@@ -36,7 +36,7 @@ public partial class RealKubernetesTests
 
         var flags = Flag()
             .Matches(help)
-            .Select(match => FlagNameNormalizer.Normalised(match.Groups["name"].Value))
+            .Select(match => FlagName.Normalised(match.Groups["name"].Value))
             .Distinct(StringComparer.Ordinal)
             .ToArray();
         Assert.NotEmpty(flags);

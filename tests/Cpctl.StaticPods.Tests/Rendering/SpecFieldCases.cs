@@ -289,7 +289,7 @@ internal static class SpecFieldCases
             ["updates.caBundle"] = Updates(updates => updates.CaBundle = "pem"),
             ["updates.publicKeys"] = Updates(updates => updates.PublicKeys = ["RW"]),
             ["updates.channel"] = Updates(updates => updates.Channel = "fast"),
-            ["updates.automatic"] = Updates(updates => updates.Automatic = AutomaticUpdateModes.None),
+            ["updates.automatic"] = Updates(updates => updates.Automatic = AutomaticUpdates.None),
             ["updates.windows"] = Updates(updates => updates.Windows = [new UpdateWindow { Schedule = "0 2 * * *", Duration = "2h" }]),
             ["updates.hold"] = Updates(updates => updates.Hold = true),
             ["updates.soakDuration"] = Updates(updates => updates.SoakDuration = "1h"),

@@ -111,7 +111,7 @@ public class VersionDifferenceTests
             CertificateAuthority = "PEM",
         };
 
-        var jwt = YamlJsonConverter.Read(TestSpecs.File(spec, "authentication.yaml"))!["jwt"]![0]!;
+        var jwt = Yaml.Read(TestSpecs.File(spec, "authentication.yaml"))!["jwt"]![0]!;
 
         Assert.Equal(expected, (string?)jwt["claimMappings"]!["username"]!["prefix"]);
         Assert.Equal("groups", (string?)jwt["claimMappings"]!["groups"]!["claim"]);
@@ -129,7 +129,7 @@ public class VersionDifferenceTests
             .Parse("""{"jwt": [{"issuer": {"url": "https://a.example"}}, {"issuer": {"url": "https://b.example"}}]}""")!
             .AsObject();
 
-        var file = YamlJsonConverter.Read(TestSpecs.File(spec, "authentication.yaml"))!;
+        var file = Yaml.Read(TestSpecs.File(spec, "authentication.yaml"))!;
 
         Assert.Equal("https://b.example", (string?)file["jwt"]![1]!["issuer"]!["url"]);
         Assert.Equal("/livez", (string?)file["anonymous"]!["conditions"]![0]!["path"]);
@@ -146,7 +146,7 @@ public class VersionDifferenceTests
             )!
             .AsObject();
 
-        var file = YamlJsonConverter.Read(TestSpecs.File(spec, "authorization.yaml"))!;
+        var file = Yaml.Read(TestSpecs.File(spec, "authorization.yaml"))!;
 
         var conditions = file["authorizers"]![0]!["webhook"]!["matchConditions"]!
             .AsArray()

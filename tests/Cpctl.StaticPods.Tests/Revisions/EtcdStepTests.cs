@@ -67,14 +67,11 @@ public sealed class EtcdStepTests
         var effective = EffectiveSpec.Of(spec, new UpdateTarget { Kubernetes = "v1.36.2", Etcd = "3.6.99" });
 
         Assert.Equal("3.6.99", effective.Etcd.Version);
-        Assert.Equal(
-            allowed,
-            ControlPlaneSpecValidator.Check(effective, [running], []).All(problem => problem.Path != "spec.etcd.version")
-        );
+        Assert.Equal(allowed, SpecRules.Check(effective, [running], []).All(problem => problem.Path != "spec.etcd.version"));
     }
 
     private static bool IsAllowed(string from, string to) =>
-        ControlPlaneSpecValidator.Check(With(to), [With(from)], []).All(problem => problem.Path != "spec.etcd.version");
+        SpecRules.Check(With(to), [With(from)], []).All(problem => problem.Path != "spec.etcd.version");
 
     private static ControlPlaneSpec With(string etcd)
     {

@@ -155,9 +155,7 @@ public sealed class CanaryTrackerTests
     public async Task Registries_FailedNodeIsDeleted_AreNobodysTurnUntilARetry()
     {
         await BeginAsync(NodeRoles.Worker, "drift: Correct", status => status.RegistriesId = "earlier");
-        Edit("n1", node =>
-            (node.Status!.FailedRegistriesId, node.Status.RegistryProblem) = (RegistrySettingsRollout.IdOf("[]"), "no pull works")
-        );
+        Edit("n1", node => (node.Status!.FailedRegistriesId, node.Status.RegistryProblem) = (RegistryRollout.IdOf("[]"), "no pull works"));
         await SettleAsync();
 
         await LeaveAsync("deleted", NodeRoles.Worker);
@@ -205,7 +203,7 @@ public sealed class CanaryTrackerTests
         await BeginRevisionAsync();
         await LeaveAsync("deleted", NodeRoles.ControlPlane);
         await PassRevisionsAsync(1);
-        Assert.IsType<RolloutStep.RevisionRolloutFailed>(_cluster.Progress.Step);
+        Assert.IsType<RolloutStep.Stopped>(_cluster.Progress.Step);
 
         if (remedy == "retry")
             await RetryAsync();
@@ -219,11 +217,11 @@ public sealed class CanaryTrackerTests
     }
 
     [Theory]
-    [InlineData(RotationTargetNames.Cluster)]
-    [InlineData(RotationTargetNames.Etcd)]
-    [InlineData(RotationTargetNames.FrontProxy)]
-    [InlineData(RotationTargetNames.ServiceAccount)]
-    [InlineData(RotationTargetNames.Encryption)]
+    [InlineData(RotationName.Cluster)]
+    [InlineData(RotationName.Etcd)]
+    [InlineData(RotationName.FrontProxy)]
+    [InlineData(RotationName.ServiceAccount)]
+    [InlineData(RotationName.Encryption)]
     public async Task Revision_StoppedWithoutItsNode_StaysStoppedInARotation(string key)
     {
         await BeginRevisionAsync();
@@ -232,7 +230,7 @@ public sealed class CanaryTrackerTests
 
         await BeginRotationAsync(key);
 
-        Assert.Equal(4, Assert.IsType<RolloutStep.RevisionRolloutFailed>(_cluster.Progress.Step).Revision);
+        Assert.Equal(4, Assert.IsType<RolloutStep.Stopped>(_cluster.Progress.Step).Revision);
         Assert.Equal([1, 1], Targets("n2", "n3"));
     }
 
@@ -248,11 +246,8 @@ public sealed class CanaryTrackerTests
         _alive.Remove("n1");
         await PassRevisionsAsync(600);
 
-        await BeginRotationAsync(RotationTargetNames.FrontProxy);
-        Assert.Equal(
-            "n1 cannot be reached; revision 3 waits there",
-            Assert.IsType<RolloutStep.RevisionRolloutWaiting>(_cluster.Progress.Step).Reason
-        );
+        await BeginRotationAsync(RotationName.FrontProxy);
+        Assert.Equal("n1 cannot be reached; revision 3 waits there", Assert.IsType<RolloutStep.Wait>(_cluster.Progress.Step).Reason);
         Assert.Equal([2, 1, 1], Targets("n1", "n2", "n3"));
 
         _alive.Add("n1");
@@ -314,7 +309,7 @@ public sealed class CanaryTrackerTests
 
     private async Task BeginRevisionAsync()
     {
-        var settings = NodePoolKubeletOverrides.Write(new() { Configuration = new JsonObject { ["maxPods"] = 50 } });
+        var settings = PoolKubelet.Write(new() { Configuration = new JsonObject { ["maxPods"] = 50 } });
         foreach (var name in new[] { "n1", "n2", "n3" })
         {
             _cluster.PutNode(name, target: 0);

@@ -32,7 +32,7 @@ public sealed class DisruptionGateTests
 
             var (decision, record) = DisruptionGate.Ask(free with { Record = DisruptionGate.Ask(free, holder).Record }, next);
 
-            Assert.Equal(givesWay ? DisruptionDenialReason.None : DisruptionDenialReason.GrantHeld, decision.Rule);
+            Assert.Equal(givesWay ? DisruptionBlocker.None : DisruptionBlocker.GrantHeld, decision.Rule);
             Assert.Equal(givesWay ? next : holder, record.Holder?.Claim);
             Assert.True(DisruptionGate.Decide(free with { Record = record.Without(holder) }, next).IsAllowed);
         });

@@ -52,7 +52,7 @@ public sealed class NodeDisruptionPlannerTests
         var turn = Next(2, null, Asks(1, operation, "r") with { RequestIsAllowed = true, Ready = false }, Node(2, 1), Node(3, 1));
 
         Assert.Equal(operation, turn.Record.Holder?.Claim.Operation);
-        Assert.Equal(DisruptionDenialReason.GrantHeld, Assert.IsType<RolloutStep.RevisionRolloutWaiting>(turn.Step).Refusal);
+        Assert.Equal(DisruptionBlocker.GrantHeld, Assert.IsType<RolloutStep.Wait>(turn.Step).Refusal);
     }
 
     [Fact]
@@ -112,7 +112,7 @@ public sealed class NodeDisruptionPlannerTests
     [Fact]
     public void Next_HolderIsOverdue_GivesWayAndIsNotAdoptedAgain()
     {
-        RolloutNodeState[] nodes = [Asks(1, Reboot, "r") with { RequestIsAllowed = true }, Node(2, 1), Node(3, 1)];
+        RolloutNode[] nodes = [Asks(1, Reboot, "r") with { RequestIsAllowed = true }, Node(2, 1), Node(3, 1)];
         var queued = Next(2, Held(Rebooting), nodes).Record;
         var late = queued.Holder! with { Held = TimeSpan.FromHours(1), Age = DisruptionQueueEntry.RenewalInterval };
 
@@ -147,7 +147,7 @@ public sealed class NodeDisruptionPlannerTests
     public void Next_RestartWaitsOnABrokenNode_GivesWayToItsRevision_AndContinuesAfterIt()
     {
         var broken = Asks(2, Restart, "r") with { RequestIsAllowed = true, Ready = false };
-        RolloutNodeState[] nodes = [Node(1, 1), broken, Node(3, 1)];
+        RolloutNode[] nodes = [Node(1, 1), broken, Node(3, 1)];
         var held = Held(broken.Request!);
         var queued = Next(2, held, nodes).Record;
 
@@ -165,7 +165,7 @@ public sealed class NodeDisruptionPlannerTests
     [InlineData(MachineTrial)]
     public void Next_HolderCannotBeginUntilAMemberIsRepaired_GivesWayToTheRepair(string operation)
     {
-        RolloutNodeState[] nodes = [Asks(1, operation, "r") with { RequestIsAllowed = true }, Node(2, 1), Node(3, 1)];
+        RolloutNode[] nodes = [Asks(1, operation, "r") with { RequestIsAllowed = true }, Node(2, 1), Node(3, 1)];
         var (held, repair) = (Held(nodes[0].Request!), new DisruptionRequest("cp3", Repair, "3"));
         var gate = FreeGate(true, true, true) with
         {
@@ -188,7 +188,7 @@ public sealed class NodeDisruptionPlannerTests
     public void Next_NodeStaysUnhealthyAfterItsReboot_GivesWayToItsRevision(int minutes, bool isShuttingDown, bool givesWay)
     {
         var broken = Asks(1, Reboot, "r") with { RequestIsAllowed = true, Ready = false, IsShuttingDown = isShuttingDown };
-        RolloutNodeState[] nodes = [broken, Node(2, 1), Node(3, 1)];
+        RolloutNode[] nodes = [broken, Node(2, 1), Node(3, 1)];
         var held = Held(Rebooting) with { Held = TimeSpan.FromMinutes(minutes) };
 
         var record = NextFrom(2, Next(2, held, nodes).Record with { Holder = held }, nodes).Record;
@@ -203,16 +203,16 @@ public sealed class NodeDisruptionPlannerTests
             Age = DisruptionQueueEntry.RenewalInterval,
         };
 
-    private static RolloutNodeState Asks(int number, string operation, string id, bool stopsEtcd = true) =>
+    private static RolloutNode Asks(int number, string operation, string id, bool stopsEtcd = true) =>
         Node(number, 1) with
         {
             Request = new($"cp{number}", operation, id, stopsEtcd),
         };
 
-    private static DisruptionDecision Next(long latest, DisruptionQueueEntry? holder, params RolloutNodeState[] nodes) =>
+    private static DisruptionDecision Next(long latest, DisruptionQueueEntry? holder, params RolloutNode[] nodes) =>
         NextFrom(latest, new() { Holder = holder }, nodes);
 
-    private static DisruptionDecision NextFrom(long latest, DisruptionGateState record, RolloutNodeState[] nodes) =>
+    private static DisruptionDecision NextFrom(long latest, DisruptionGateState record, RolloutNode[] nodes) =>
         NodeDisruptionPlanner.Next(
             State(latest, nodes) with
             {

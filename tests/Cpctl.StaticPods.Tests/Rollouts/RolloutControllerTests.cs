@@ -23,7 +23,7 @@ public class RolloutControllerTests
 
         Assert.Equal((2, 1), (_cluster.Node("cp1").Spec.TargetRevision, _cluster.Node("cp2").Spec.TargetRevision));
         Assert.Equal("2026-01-01T12:00:00Z", _cluster.Node("cp1").Metadata.Annotations!["cpctl.dev/target-set-at"]);
-        Assert.Contains("cp1", Assert.IsType<RolloutStep.RevisionRolloutWaiting>(_cluster.Progress.Step).Reason, StringComparison.Ordinal);
+        Assert.Contains("cp1", Assert.IsType<RolloutStep.Wait>(_cluster.Progress.Step).Reason, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -40,7 +40,7 @@ public class RolloutControllerTests
                 Name = "cp1",
                 Annotations = new Dictionary<string, string>(StringComparer.Ordinal)
                 {
-                    [RolloutNodeStateBuilder.TargetSetAt] = "2026-01-01T12:00:00Z",
+                    [RolloutNodeList.TargetSetAt] = "2026-01-01T12:00:00Z",
                 },
             },
             Spec = new ControlPlaneNodeSpec { Role = NodeRoles.ControlPlane, TargetRevision = 2 },
@@ -52,10 +52,7 @@ public class RolloutControllerTests
             },
         };
 
-        Assert.Equal(
-            hasBegun,
-            RolloutNodeStateBuilder.Read([node], new ControlPlane(), DateTimeOffset.UnixEpoch.AddYears(56))[0].SawTarget
-        );
+        Assert.Equal(hasBegun, RolloutNodeList.Read([node], new ControlPlane(), DateTimeOffset.UnixEpoch.AddYears(56))[0].SawTarget);
     }
 
     [Fact]
@@ -98,7 +95,7 @@ public class RolloutControllerTests
         _cluster.PutNode("cp1", target: 1, runs: 1);
         var state = new RolloutPlannerInputs
         {
-            Nodes = RolloutNodeStateBuilder.Read([_cluster.Node("cp1")], _cluster.ControlPlane, _cluster.Time.GetUtcNow()),
+            Nodes = RolloutNodeList.Read([_cluster.Node("cp1")], _cluster.ControlPlane, _cluster.Time.GetUtcNow()),
             Latest = 2,
             EtcdHashes = new Dictionary<long, string> { [1] = "same", [2] = "same" },
             KubeletMinor = (number, _) => number == 1 ? before : after,
@@ -130,7 +127,7 @@ public class RolloutControllerTests
         await _cluster.ReconcileRolloutAsync();
 
         Assert.Equal(0, _cluster.Node("w1").Spec.TargetRevision);
-        Assert.IsType<RolloutStep.RevisionRolloutComplete>(_cluster.Progress.Step);
+        Assert.IsType<RolloutStep.Settled>(_cluster.Progress.Step);
     }
 
     [Fact]

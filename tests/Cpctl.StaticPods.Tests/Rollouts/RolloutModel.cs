@@ -14,13 +14,13 @@ internal sealed class RolloutModel
     public const int Nodes = 3;
     public const int Events = 10;
 
-    private readonly RolloutNodeState[] _nodes = [.. Enumerable.Range(1, Nodes).Select(number => Rollout.Node(number, 100))];
+    private readonly RolloutNode[] _nodes = [.. Enumerable.Range(1, Nodes).Select(number => Rollout.Node(number, 100))];
     private readonly HashSet<long> _bad = [];
     private readonly Dictionary<long, string> _etcdHashes = new() { [100] = "etcd-1" };
     private long _latest = 100;
     private bool _paused;
 
-    public RolloutStep Last { get; private set; } = new RolloutStep.RevisionRolloutComplete();
+    public RolloutStep Last { get; private set; } = new RolloutStep.Settled();
 
     /// <summary>The first invariant that was broken, as text; null if there is none.</summary>
     public string? Violation { get; private set; }
@@ -77,7 +77,7 @@ internal sealed class RolloutModel
         for (var steps = 0; steps < 10 * Nodes; steps++)
         {
             Decide();
-            if (Last is RolloutStep.RevisionRolloutComplete)
+            if (Last is RolloutStep.Settled)
                 return steps;
 
             for (var i = 0; i < Nodes; i++)
@@ -93,7 +93,7 @@ internal sealed class RolloutModel
         _etcdHashes[number] = $"etcd-{number / 100}";
     }
 
-    private void Apply(ref RolloutNodeState node)
+    private void Apply(ref RolloutNode node)
     {
         if (!node.IsBusy || !node.CanBegin)
             return;

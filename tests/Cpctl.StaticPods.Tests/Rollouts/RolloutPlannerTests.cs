@@ -11,10 +11,10 @@ public class RolloutPlannerTests
 {
     [Fact]
     public void Next_EveryNodeRunsTheLatest_Settled() =>
-        Assert.IsType<RolloutStep.RevisionRolloutComplete>(RolloutPlanner.Next(State(2, Node(1, 2), Node(2, 2))));
+        Assert.IsType<RolloutStep.Settled>(RolloutPlanner.Next(State(2, Node(1, 2), Node(2, 2))));
 
     [Fact]
-    public void Next_NoRevision_Waits() => Assert.IsType<RolloutStep.RevisionRolloutWaiting>(RolloutPlanner.Next(State(0)));
+    public void Next_NoRevision_Waits() => Assert.IsType<RolloutStep.Wait>(RolloutPlanner.Next(State(0)));
 
     [Fact]
     public void Next_NewRevision_BeginsWithAFollower() =>
@@ -44,7 +44,7 @@ public class RolloutPlannerTests
     [Fact]
     public void Next_CanaryFailed_StopsForEverybody()
     {
-        var step = Assert.IsType<RolloutStep.RevisionRolloutFailed>(
+        var step = Assert.IsType<RolloutStep.Stopped>(
             RolloutPlanner.Next(State(3, Node(1, 3, runs: 2, failed: 3), Node(2, 2), Node(3, 2)))
         );
 
@@ -54,9 +54,7 @@ public class RolloutPlannerTests
 
     [Fact]
     public void Next_SecondNodeFailed_StopsToo() =>
-        Assert.IsType<RolloutStep.RevisionRolloutFailed>(
-            RolloutPlanner.Next(State(3, Node(1, 3), Node(2, 3, runs: 2, failed: 3), Node(3, 2)))
-        );
+        Assert.IsType<RolloutStep.Stopped>(RolloutPlanner.Next(State(3, Node(1, 3), Node(2, 3, runs: 2, failed: 3), Node(3, 2))));
 
     [Fact]
     public void Next_FailedRevisionWasSuperseded_GoesOn() =>
@@ -64,22 +62,22 @@ public class RolloutPlannerTests
 
     [Fact]
     public void Next_Paused_StopsBetweenNodes() =>
-        Assert.IsType<RolloutStep.RevisionRolloutPaused>(RolloutPlanner.Next(State(3, Node(1, 3), Node(2, 2)) with { Paused = true }));
+        Assert.IsType<RolloutStep.Paused>(RolloutPlanner.Next(State(3, Node(1, 3), Node(2, 2)) with { Paused = true }));
 
     [Fact]
     public void Next_TheNewestRevisionIsMissing_NobodyGoesBack()
     {
         Assert.Contains(
             "revision 5",
-            Assert.IsType<RolloutStep.RevisionRolloutWaiting>(RolloutPlanner.Next(State(4, Node(1, 5), Node(2, 5), Node(3, 4)))).Reason,
+            Assert.IsType<RolloutStep.Wait>(RolloutPlanner.Next(State(4, Node(1, 5), Node(2, 5), Node(3, 4)))).Reason,
             StringComparison.Ordinal
         );
-        Assert.IsType<RolloutStep.RevisionRolloutWaiting>(RolloutPlanner.Next(State(0, Node(1, 5), New(2, 0))));
+        Assert.IsType<RolloutStep.Wait>(RolloutPlanner.Next(State(0, Node(1, 5), New(2, 0))));
     }
 
     [Fact]
     public void Next_PausedAndNothingToDo_Settled() =>
-        Assert.IsType<RolloutStep.RevisionRolloutComplete>(RolloutPlanner.Next(State(3, Node(1, 3)) with { Paused = true }));
+        Assert.IsType<RolloutStep.Settled>(RolloutPlanner.Next(State(3, Node(1, 3)) with { Paused = true }));
 
     [Fact]
     public void Next_SilentNode_DelaysOnlyItself() => AssertSets("cp2", 3, State(3, Node(1, 2, reachable: false), Node(2, 2), Node(3, 2)));
@@ -140,9 +138,9 @@ public class RolloutPlannerTests
     }
 
     [Theory]
-    [InlineData("3.7.0", DisruptionDenialReason.DowngradePending)]
+    [InlineData("3.7.0", DisruptionBlocker.DowngradePending)]
     [InlineData("3.6.0", null)]
-    public void Next_OlderEtcd_WaitsUntilTheDataIsPreparedForIt(string writtenFor, DisruptionDenialReason? refusal)
+    public void Next_OlderEtcd_WaitsUntilTheDataIsPreparedForIt(string writtenFor, DisruptionBlocker? refusal)
     {
         var member = Members(true).Members[0];
         var storage = new StorageVersionStatus(ReleaseVersion.Parse(writtenFor), DowngradeTo: null);
@@ -156,7 +154,7 @@ public class RolloutPlannerTests
             }
         );
 
-        Assert.Equal(refusal, (step as RolloutStep.RevisionRolloutWaiting)?.Refusal);
+        Assert.Equal(refusal, (step as RolloutStep.Wait)?.Refusal);
     }
 
     [Fact]
@@ -186,7 +184,7 @@ public class RolloutPlannerTests
 
     [Fact]
     public void Next_FirstNodeFailsTheFirstRevision_Stops() =>
-        Assert.IsType<RolloutStep.RevisionRolloutFailed>(RolloutPlanner.Next(State(1, New(1, 1, failed: 1))));
+        Assert.IsType<RolloutStep.Stopped>(RolloutPlanner.Next(State(1, New(1, 1, failed: 1))));
 
     [Fact]
     public void Next_FirstNodeFailedTheFirstRevision_GetsTheNext() => AssertSets("cp1", 2, State(2, New(1, 1, failed: 1)));
@@ -198,9 +196,5 @@ public class RolloutPlannerTests
     }
 
     private static void AssertWaits(string reason, RolloutPlannerInputs state) =>
-        Assert.Contains(
-            reason,
-            Assert.IsType<RolloutStep.RevisionRolloutWaiting>(RolloutPlanner.Next(state)).Reason,
-            StringComparison.Ordinal
-        );
+        Assert.Contains(reason, Assert.IsType<RolloutStep.Wait>(RolloutPlanner.Next(state)).Reason, StringComparison.Ordinal);
 }

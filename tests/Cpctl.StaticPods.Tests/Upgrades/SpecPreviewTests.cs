@@ -57,7 +57,7 @@ public sealed class SpecPreviewTests
         var preview = Preview("""{"networking": {"podSubnet": "10.99.0.0/16"}}""");
 
         Assert.False(preview.Possible);
-        Assert.Contains(preview.Findings, finding => finding is { Severity: FindingSeverity.Error, About: "spec.networking.podSubnet" });
+        Assert.Contains(preview.Findings, finding => finding is { Severity: Severity.Error, About: "spec.networking.podSubnet" });
     }
 
     private static SpecPreview Preview(string fields, string version = "v1.20.2")
@@ -71,7 +71,7 @@ public sealed class SpecPreviewTests
                 Running = [present],
                 Nodes =
                 [
-                    new NodeStateBeforeUpgrade
+                    new UpgradeNode
                     {
                         Name = "cp1",
                         Kubernetes = present.Version,

@@ -59,7 +59,7 @@ public sealed class ComponentFlagRuleTests
         };
         target.ExtraArgs = new Dictionary<string, string>(StringComparer.Ordinal) { [flag] = "1" };
 
-        var said = ControlPlaneSpecValidator.Check(spec, [], []).SingleOrDefault()?.ToString();
+        var said = SpecRules.Check(spec, [], []).SingleOrDefault()?.ToString();
 
         Assert.Equal(expected is null ? null : $"spec.{component}.extraArgs.{flag}: {expected}", said);
     }

@@ -20,7 +20,7 @@ public sealed class FeatureGateRuleTests
     [InlineData("v1.37.0", "WatchListCompression", false, null, null)]
     public void Check_OneGate_IsAsTheReleaseTakesIt(string version, string gate, bool value, string? what, string? remedy)
     {
-        var problem = ControlPlaneSpecValidator.Check(With(version, gate, value), [], []).SingleOrDefault();
+        var problem = SpecRules.Check(With(version, gate, value), [], []).SingleOrDefault();
 
         Assert.Equal(what is null, problem is null);
         Assert.Contains(what ?? "", problem?.What ?? "", StringComparison.Ordinal);
@@ -32,7 +32,7 @@ public sealed class FeatureGateRuleTests
     {
         var spec = With("v1.28.4", "SidecarContainers", true);
 
-        var problem = Assert.Single(ControlPlaneSpecValidator.Check(spec, [], [new("w1", "v1.27.3"), new("cp1", "v1.28.4")]));
+        var problem = Assert.Single(SpecRules.Check(spec, [], [new("w1", "v1.27.3"), new("cp1", "v1.28.4")]));
 
         Assert.Equal("the kubelet of w1 (v1.27.3) does not take this feature gate", problem.What);
     }

@@ -13,7 +13,7 @@ public sealed class PlaceholderRuleTests
         var spec = TestSpecs.Spec();
         spec.ApiServer.ExtraFiles = new Dictionary<string, string> { ["webhook.yaml"] = "url: https://{{ host }}/" };
 
-        var problem = Assert.Single(ControlPlaneSpecValidator.Check(spec, [], []));
+        var problem = Assert.Single(SpecRules.Check(spec, [], []));
 
         Assert.Equal(("spec.apiServer.extraFiles[\"webhook.yaml\"]", "contains {{ host }}"), (problem.Path, problem.What));
     }
@@ -24,6 +24,6 @@ public sealed class PlaceholderRuleTests
         var spec = TestSpecs.Spec();
         spec.Scheduler.ExtraArgs = new Dictionary<string, string> { ["bind-address"] = "{{nodeIP}}" };
 
-        Assert.Empty(ControlPlaneSpecValidator.Check(spec, [], []));
+        Assert.Empty(SpecRules.Check(spec, [], []));
     }
 }

@@ -49,11 +49,11 @@ public sealed class AutoUpdatePlannerTests
             { ConditionReasons.UpdatesHeld, "the rollout is paused", Paused() },
             { ConditionReasons.NotUpgradeable, "there is a problem", Situations.ControlPlane(upgradeable: "False") },
             { ConditionReasons.NotUpgradeable, "has not judged the present spec yet", JustEdited() },
-            { ConditionReasons.NoRecentBackup, "no verified backup yet", Situations.ControlPlane(backup: new BackupSummaryStatus()) },
+            { ConditionReasons.NoRecentBackup, "no verified backup yet", Situations.ControlPlane(backup: new BackupStatus()) },
             {
                 ConditionReasons.NoRecentBackup,
                 "more than a day ago",
-                Situations.ControlPlane(backup: new BackupSummaryStatus { LastVerifiedAt = Now.AddHours(-25) })
+                Situations.ControlPlane(backup: new BackupStatus { LastVerifiedAt = Now.AddHours(-25) })
             },
             {
                 ConditionReasons.OutsideWindow,
@@ -136,7 +136,7 @@ public sealed class AutoUpdatePlannerTests
     [Fact]
     public void Next_SeveralObstacles_NamesAll()
     {
-        var controlPlane = Situations.ControlPlane(Updates with { Hold = true }, new BackupSummaryStatus(), "False");
+        var controlPlane = Situations.ControlPlane(Updates with { Hold = true }, new BackupStatus(), "False");
         controlPlane.Spec.Backup = null;
 
         var next = AutoUpdatePlanner.Next(
@@ -169,7 +169,7 @@ public sealed class AutoUpdatePlannerTests
     [Fact]
     public void Next_AutomaticNone_OnlyNamesTheRelease()
     {
-        var next = AutoUpdatePlanner.Next(Situations.Of(Situations.ControlPlane(Updates with { Automatic = AutomaticUpdateModes.None })));
+        var next = AutoUpdatePlanner.Next(Situations.Of(Situations.ControlPlane(Updates with { Automatic = AutomaticUpdates.None })));
 
         Assert.Equal(("v1.30.3", null, null), (next.Available?.Name, next.Blocked, next.Target));
     }
@@ -210,7 +210,7 @@ public sealed class AutoUpdatePlannerTests
         Assert.Equal((null, null, ConditionReasons.IndexUnusable), (next.Target, next.Available, next.Blocked?.Reason));
     }
 
-    public static TheoryData<string?, ReleaseIndexEntry[]> Choices
+    public static TheoryData<string?, Release[]> Choices
     {
         get
         {
@@ -237,7 +237,7 @@ public sealed class AutoUpdatePlannerTests
 
     [Theory]
     [MemberData(nameof(Choices))]
-    public void Choice_OfReleases_IsTheNewestPatchThatIsOldEnough(string? name, ReleaseIndexEntry[] releases) =>
+    public void Choice_OfReleases_IsTheNewestPatchThatIsOldEnough(string? name, Release[] releases) =>
         Assert.Equal(name, ReleaseSelector.Of(TestPublisher.Index(Now, 1, releases), Situations.ControlPlane(), [], Now)?.Name);
 
     [Theory]

@@ -13,8 +13,8 @@ namespace Cpctl.Updates.Tests.Automatic;
 public sealed class InProgressUpdatePlannerTests
 {
     private static readonly DateTimeOffset Now = Situations.Now;
-    private static readonly CheckFinding Logs = new(FindingSeverity.Error, "w1", "404", "") { Check = "logs" };
-    private static readonly CheckFinding Dns = new(FindingSeverity.Error, null, "no answer", "") { Check = "dns" };
+    private static readonly Finding Logs = new(Severity.Error, "w1", "404", "") { Check = "logs" };
+    private static readonly Finding Dns = new(Severity.Error, null, "no answer", "") { Check = "dns" };
     private static readonly TimeSpan Limit = GoDuration.Parse(new RolloutSpec().VerifyTimeout);
 
     [Theory]
@@ -29,10 +29,7 @@ public sealed class InProgressUpdatePlannerTests
         var situation = Of(Begun(target => target with { Verified = verified }), new() { Changed = changed, IsBusy = isBusy });
 
         Assert.Equal(due, InProgressUpdatePlanner.DueVerification(situation));
-        Assert.Equal(
-            verified != changed,
-            AutoUpdateThrottle.ForRollout(situation.ControlPlane, changed, Now) is RolloutStep.RevisionRolloutWaiting
-        );
+        Assert.Equal(verified != changed, AutoUpdateThrottle.ForRollout(situation.ControlPlane, changed, Now) is RolloutStep.Wait);
         Assert.NotNull(AutoUpdateThrottle.ForKubelets(situation.ControlPlane, [], Now));
     }
 
@@ -68,7 +65,7 @@ public sealed class InProgressUpdatePlannerTests
         var nodes = Situations.Of(Situations.ControlPlane(updates), Begun(target => target with { Verified = 1 }), new() { Changed = 1 });
         var kubelets = Situations.Of(Situations.ControlPlane(updates), Begun(target => target with { Verified = 0, CompletedAt = Now }));
 
-        Assert.IsType<RolloutStep.RevisionRolloutPaused>(AutoUpdateThrottle.ForRollout(nodes.ControlPlane, 1, Now));
+        Assert.IsType<RolloutStep.Paused>(AutoUpdateThrottle.ForRollout(nodes.ControlPlane, 1, Now));
         Assert.Equal(reason, AutoUpdatePlanner.Next(nodes).Blocked?.Reason);
         Assert.NotNull(AutoUpdateThrottle.ForKubelets(kubelets.ControlPlane, [], Now));
     }
@@ -195,7 +192,7 @@ public sealed class InProgressUpdatePlannerTests
     [Fact]
     public void AutomaticNone_InTheMiddle_TakesTheReleaseBackWithoutBlame()
     {
-        var controlPlane = Situations.ControlPlane(Situations.Updates with { Automatic = AutomaticUpdateModes.None, Hold = true });
+        var controlPlane = Situations.ControlPlane(Situations.Updates with { Automatic = AutomaticUpdates.None, Hold = true });
 
         var next = AutoUpdatePlanner.Next(Situations.Of(controlPlane, Begun(), new() { Changed = 1 }));
 
@@ -237,6 +234,6 @@ public sealed class InProgressUpdatePlannerTests
     private static UpdatesStatus Begun(Func<UpdateTarget, UpdateTarget>? change = null) =>
         Situations.Begun(Situations.Next) is var status && change is null ? status : status with { Target = change!(status.Target!) };
 
-    private static AutoUpdatePlannerInputs Of(UpdatesStatus status, ControlPlaneUpdateProgress? outcome = null) =>
+    private static UpdateDecisionInput Of(UpdatesStatus status, ControlPlaneUpdateProgress? outcome = null) =>
         Situations.Of(Situations.ControlPlane(), status, outcome);
 }

@@ -12,13 +12,13 @@ internal static class Situations
 
     public static UpdatesSpec Updates { get; } = new() { Source = "https://r.example/index.json", PublicKeys = ["RW"] };
 
-    public static UpdatesSpec Minors { get; } = Updates with { Automatic = AutomaticUpdateModes.Minor };
+    public static UpdatesSpec Minors { get; } = Updates with { Automatic = AutomaticUpdates.Minor };
 
     public static VerificationResult Passed { get; } = new([], 1, TimeSpan.FromSeconds(9));
 
-    public static ReleaseIndexEntry Next { get; } = TestPublisher.Release("v1.30.3", Now);
+    public static Release Next { get; } = TestPublisher.Release("v1.30.3", Now);
 
-    public static ControlPlane ControlPlane(UpdatesSpec? updates = null, BackupSummaryStatus? backup = null, string upgradeable = "True") =>
+    public static ControlPlane ControlPlane(UpdatesSpec? updates = null, BackupStatus? backup = null, string upgradeable = "True") =>
         new()
         {
             Spec = new ControlPlaneSpec
@@ -31,7 +31,7 @@ internal static class Situations
             },
             Status = new ControlPlaneStatus
             {
-                Backup = backup ?? new BackupSummaryStatus { LastVerifiedAt = Now.AddHours(-23) },
+                Backup = backup ?? new BackupStatus { LastVerifiedAt = Now.AddHours(-23) },
                 Conditions =
                 [
                     new Condition
@@ -45,19 +45,19 @@ internal static class Situations
         };
 
     /// <summary>Returns status.updates right after an update has chosen its release.</summary>
-    public static UpdatesStatus Begun(ReleaseIndexEntry release) => AutoUpdatePlanner.Next(Of(ControlPlane(Minors), null, null, release));
+    public static UpdatesStatus Begun(Release release) => AutoUpdatePlanner.Next(Of(ControlPlane(Minors), null, null, release));
 
-    public static AutoUpdatePlannerInputs Of(
+    public static UpdateDecisionInput Of(
         ControlPlane controlPlane,
         UpdatesStatus? status = null,
         ControlPlaneUpdateProgress? outcome = null,
-        params ReleaseIndexEntry[] releases
+        params Release[] releases
     )
     {
         var index = TestPublisher.Index(Now, 1, releases.Length == 0 ? [Next] : releases);
         status ??= new UpdatesStatus();
         controlPlane = EffectiveSpec.Of(controlPlane with { Status = controlPlane.Status! with { Updates = status } });
-        return new AutoUpdatePlannerInputs
+        return new UpdateDecisionInput
         {
             ControlPlane = controlPlane,
             Status = status,

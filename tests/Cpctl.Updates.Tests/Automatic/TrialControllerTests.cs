@@ -31,28 +31,28 @@ public sealed class TrialControllerTests
     {
         await BeginAsync();
         var first = _cluster.Revisions()[0];
-        Assert.Equal((UpgradeTrialPhases.Running, Old, "1.33"), (Trial.Phase, Trial.From, AgentAppliedSettings.Of(Latest).EmulatedVersion));
+        Assert.Equal((TrialPhases.Running, Old, "1.33"), (Trial.Phase, Trial.From, NodeSettings.Of(Latest).EmulatedVersion));
         Assert.Equal([ComponentNames.ApiServer, ComponentNames.ControllerManager, ComponentNames.Scheduler], Emulating());
         Assert.Equal(Emulating(), Latest.Changed.Where(component => component != ComponentNames.Settings));
         var stale = UpgradeTrialAnnotation.Of(UpgradeTrialAnnotation.Commit, Trial);
 
         _cluster.SetSpec(Spec(Old));
         await SettleAsync();
-        Assert.Equal((UpgradeTrialPhases.Undone, first.Content.Hash), (Trial.Phase, Latest.Content.Hash));
+        Assert.Equal((TrialPhases.Undone, first.Content.Hash), (Trial.Phase, Latest.Content.Hash));
 
         _cluster.Time.Advance(TimeSpan.FromSeconds(1));
         Request(stale);
         _cluster.SetSpec(Spec(New));
         await SettleAsync();
-        Assert.Equal(UpgradeTrialPhases.Running, Trial.Phase);
+        Assert.Equal(TrialPhases.Running, Trial.Phase);
 
         Request(UpgradeTrialAnnotation.Of(UpgradeTrialAnnotation.Commit, Trial));
         await SettleAsync();
-        Assert.Equal((UpgradeTrialPhases.Committed, New), (Trial.Phase, AgentAppliedSettings.Of(Latest).Version));
+        Assert.Equal((TrialPhases.Committed, New), (Trial.Phase, NodeSettings.Of(Latest).Version));
         Assert.Empty(Emulating());
         Assert.All(Names, name => Assert.Equal(Latest.Number, _cluster.Node(name).Status!.LastGoodRevision));
 
-        Assert.Contains(await ProblemsAsync(Spec(Old)), problem => problem.Remedy == UpgradeTrialVersionRule.WayBack);
+        Assert.Contains(await ProblemsAsync(Spec(Old)), problem => problem.Remedy == TrialRule.WayBack);
     }
 
     [Fact]
@@ -65,7 +65,7 @@ public sealed class TrialControllerTests
 
         await SettleAsync();
 
-        Assert.Equal((UpgradeTrialPhases.Running, Old, number), (Trial.Phase, Trial.From, Latest.Number));
+        Assert.Equal((TrialPhases.Running, Old, number), (Trial.Phase, Trial.From, Latest.Number));
         Assert.Null(Trial.EndsAt);
     }
 
@@ -79,7 +79,7 @@ public sealed class TrialControllerTests
         _cluster.SetSpec(Spec(New));
         await SettleAsync();
 
-        Assert.Equal((UpgradeTrialPhases.Undone, _cluster.Revisions()[0].Content.Hash), (Trial.Phase, Latest.Content.Hash));
+        Assert.Equal((TrialPhases.Undone, _cluster.Revisions()[0].Content.Hash), (Trial.Phase, Latest.Content.Hash));
         Assert.Equal(1, _cluster.Kubernetes.EventReasons.Count(one => one == EventReasons.TrialUndone));
     }
 
@@ -122,7 +122,7 @@ public sealed class TrialControllerTests
     [InlineData("v1.30.2", "v1.30.3", 0)]
     [InlineData("v1.31.2", "v1.32.0", 0)]
     public void Trial_NeedsAReleaseThatEmulates(string running, string wanted, int problems) =>
-        Assert.Equal(problems, ControlPlaneSpecValidator.Check(Spec(wanted), [Spec(running)], []).Count);
+        Assert.Equal(problems, SpecRules.Check(Spec(wanted), [Spec(running)], []).Count);
 
     private static ControlPlaneSpec Spec(string version) => TestSpecs.Spec(version) with { Upgrade = new() { Trial = new() } };
 
@@ -151,7 +151,7 @@ public sealed class TrialControllerTests
         _cluster.SetSpec(spec);
         await _cluster.WithAsync(caches =>
         {
-            problems = ControlPlaneSpecValidator.CheckInCluster(EffectiveSpec.Of(_cluster.ControlPlane).Spec, caches.ForSpec);
+            problems = SpecRules.CheckInCluster(EffectiveSpec.Of(_cluster.ControlPlane).Spec, caches.ForSpec);
             return Task.CompletedTask;
         });
         return problems;

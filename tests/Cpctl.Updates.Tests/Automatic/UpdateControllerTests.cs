@@ -18,10 +18,10 @@ public sealed class UpdateControllerTests
 {
     private readonly TestPublisher _publisher = new();
     private readonly FakeCluster _cluster;
-    private readonly List<ReleaseIndexEntry> _releases = [];
+    private readonly List<Release> _releases = [];
     private long _sequence = 1;
     private int _verifications;
-    private string _rehearsal = UpgradeRehearsalPhases.Passed;
+    private string _rehearsal = RehearsalPhases.Passed;
 
     public UpdateControllerTests() =>
         _cluster = new FakeCluster(
@@ -66,12 +66,12 @@ public sealed class UpdateControllerTests
         Assert.Equal("v1.20.3", Updates.Target?.Name);
         Assert.Equal("v1.20.2", _cluster.ControlPlane.Spec.Version);
         await _cluster.ReconcileRevisionsAsync();
-        Assert.Equal("v1.20.3", AgentAppliedSettings.Of(_cluster.Revisions()[^1]).Version);
+        Assert.Equal("v1.20.3", NodeSettings.Of(_cluster.Revisions()[^1]).Version);
 
         // The first node gives it up.
         _cluster.PutNode("cp1", target: 2, runs: 1, failed: 2);
         await _cluster.ReconcileRolloutAsync();
-        Assert.IsType<RolloutStep.RevisionRolloutFailed>(_cluster.Progress.Step);
+        Assert.IsType<RolloutStep.Stopped>(_cluster.Progress.Step);
         await ReconcileAsync();
 
         Assert.Equal(("v1.20.2", "v1.20.3"), (Updates.Target?.Name, Updates.Failed.Single().Name));
@@ -163,12 +163,12 @@ public sealed class UpdateControllerTests
         await _cluster.ReconcileRevisionsAsync();
 
         Assert.Null(_cluster.ControlPlane.Status!.Updates);
-        Assert.Equal("v1.20.2", AgentAppliedSettings.Of(_cluster.Revisions()[^1]).Version);
+        Assert.Equal("v1.20.2", NodeSettings.Of(_cluster.Revisions()[^1]).Version);
     }
 
     [Theory]
-    [InlineData(UpgradeRehearsalPhases.Harmful, ConditionReasons.ApprovalNeeded, 1)]
-    [InlineData(UpgradeRehearsalPhases.Failed, ConditionReasons.Rehearsing, 0)]
+    [InlineData(RehearsalPhases.Harmful, ConditionReasons.ApprovalNeeded, 1)]
+    [InlineData(RehearsalPhases.Failed, ConditionReasons.Rehearsing, 0)]
     public async Task Reconcile_RehearsalDoesNotPass_MakesNoRevisionUntilApproved(string phase, string reason, int warnings)
     {
         await SettleAsync(1);
@@ -191,11 +191,11 @@ public sealed class UpdateControllerTests
     public async Task Reconcile_HarmfulReleaseThenANewerOne_RehearsesAndInstallsThat()
     {
         await SettleAsync(1);
-        _rehearsal = UpgradeRehearsalPhases.Harmful;
+        _rehearsal = RehearsalPhases.Harmful;
         Publish("v1.20.3");
         await ReconcileAsync();
 
-        _rehearsal = UpgradeRehearsalPhases.Passed;
+        _rehearsal = RehearsalPhases.Passed;
         Publish("v1.20.4");
         await ReconcileAsync();
 
@@ -206,7 +206,7 @@ public sealed class UpdateControllerTests
     public async Task Rollout_OfAnEditWhoseRehearsalFindsHarm_FailsTheWatchUntilApproved()
     {
         await SettleAsync(1);
-        _rehearsal = UpgradeRehearsalPhases.Harmful;
+        _rehearsal = RehearsalPhases.Harmful;
         _cluster.SetSpec(
             _cluster.ControlPlane.Spec with
             {
@@ -270,7 +270,7 @@ public sealed class UpdateControllerTests
             {
                 Status = (controlPlane.Status ?? new()) with
                 {
-                    Backup = new BackupSummaryStatus { LastVerifiedAt = now },
+                    Backup = new BackupStatus { LastVerifiedAt = now },
                     Etcd = etcd,
                 },
             }
@@ -303,12 +303,12 @@ public sealed class UpdateControllerTests
     private void Rehearse()
     {
         var (stored, effective) = (_cluster.ControlPlane, EffectiveSpec.Of(_cluster.ControlPlane));
-        if (UpgradeRehearsalGate.HeldVersion(effective) is not { } version)
+        if (RehearsalHold.HeldVersion(effective) is not { } version)
             return;
-        var result = new UpgradeRehearsalStatus
+        var result = new RehearsalStatus
         {
             Version = version,
-            SpecHash = UpgradeRehearsalGate.Hash(UpgradeRehearsalGate.Candidate(effective, version)),
+            SpecHash = RehearsalHold.Hash(RehearsalHold.Candidate(effective, version)),
             Phase = _rehearsal,
             StartedAt = _cluster.Time.GetUtcNow(),
             Message = "what it found",
@@ -320,8 +320,8 @@ public sealed class UpdateControllerTests
     private void Approve(string version)
     {
         var stored = _cluster.ControlPlane;
-        var approval = UpgradeRehearsalGate.Approval(UpgradeRehearsalGate.Candidate(EffectiveSpec.Of(stored), version));
-        var annotations = new Dictionary<string, string>(StringComparer.Ordinal) { [UpgradeRehearsalGate.ApprovalAnnotation] = approval };
+        var approval = RehearsalHold.Approval(RehearsalHold.Candidate(EffectiveSpec.Of(stored), version));
+        var annotations = new Dictionary<string, string>(StringComparer.Ordinal) { [RehearsalHold.ApprovalAnnotation] = approval };
         _cluster.Kubernetes.Put(ResourceTypes.ControlPlanes, stored with { Metadata = stored.Metadata with { Annotations = annotations } });
     }
 

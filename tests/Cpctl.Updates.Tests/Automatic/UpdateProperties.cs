@@ -19,7 +19,7 @@ public sealed class UpdateProperties
 
     private static string? Play((int What, int Which)[] history)
     {
-        var (status, releases, isHeld) = (new UpdatesStatus(), new List<ReleaseIndexEntry>(), false);
+        var (status, releases, isHeld) = (new UpdatesStatus(), new List<Release>(), false);
         foreach (var (what, which) in history)
         {
             var outcome = new ControlPlaneUpdateProgress

@@ -54,15 +54,15 @@ public sealed class UpdatedKubeletsTests
 
     private static string? Next(ControlPlane cluster, params (ControlPlaneNode Node, string Kubelet)[] nodes)
     {
-        var pool = NodePoolRolloutState.Of(
-            NodePoolRolloutState.Unpooled,
+        var pool = PoolRollouts.Of(
+            PoolRollouts.Unpooled,
             cluster,
             [.. nodes.Select(one => one.Node)],
             [.. nodes.Select(one => KubeNode(one.Node.Metadata.Name!, one.Kubelet))],
             new Dictionary<string, Secret>(StringComparer.Ordinal),
             Now
         );
-        return (pool.Step as BatchRolloutStep.AssignSettingsToNodes)?.Nodes.Single();
+        return (pool.Step as BatchRolloutStep.Assign)?.Nodes.Single();
     }
 
     private static ControlPlane Cluster(int verified, bool hold)
@@ -82,13 +82,13 @@ public sealed class UpdatedKubeletsTests
         {
             Metadata = new() { Name = name },
             Spec = new() { Role = NodeRoles.ControlPlane, PoolKubelet = Settings(given) },
-            Status = new() { LastHeartbeat = Now, PoolKubeletId = NodePoolKubeletOverrides.IdOf(Settings(runs)) },
+            Status = new() { LastHeartbeat = Now, PoolKubeletId = PoolKubelet.IdOf(Settings(runs)) },
         };
 
     private static string? Settings(string? version) =>
         version is null
             ? null
-            : NodePoolKubeletOverrides.Write(
+            : PoolKubelet.Write(
                 new()
                 {
                     Source = new() { Type = KubeletSourceSpec.ImageType, Image = $"registry.k8s.io/kubelet:{version}" },

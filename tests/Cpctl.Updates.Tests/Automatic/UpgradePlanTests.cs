@@ -32,7 +32,7 @@ public sealed class UpgradePlanTests
 
         Assert.Equal(refusal is null, plan.IsPossible);
         var refused = plan
-            .Findings.Where(finding => finding.Severity == FindingSeverity.Error)
+            .Findings.Where(finding => finding.Severity == Severity.Error)
             .Select(finding => $"{finding.About}: {finding.What}")
             .ToArray();
         Assert.Equal(refusal is null ? 0 : 1, refused.Length);
@@ -114,9 +114,7 @@ public sealed class UpgradePlanTests
 
         Assert.Equal([true, false, null], plan.Images.Where(image => image.Image == images[0]).Select(image => image.Present));
         Assert.Contains(plan.Findings, finding =>
-            finding.Severity == FindingSeverity.Notice
-            && finding.About == images[0]
-            && finding.What.Contains("cp2", StringComparison.Ordinal)
+            finding.Severity == Severity.Notice && finding.About == images[0] && finding.What.Contains("cp2", StringComparison.Ordinal)
         );
     }
 
@@ -145,7 +143,7 @@ public sealed class UpgradePlanTests
         wanted.Images.ApiServer = "registry.k8s.io/kube-apiserver:v1.20.2@sha256:5f1e";
 
         var refused = Assert.Single(UpgradePlan.Of(Facts(wanted, Spec("v1.20.2", "3.5.30"))).Findings, finding =>
-            finding.Severity == FindingSeverity.Error
+            finding.Severity == Severity.Error
         );
 
         Assert.Equal("spec.images.apiServer", refused.About);
@@ -178,7 +176,7 @@ public sealed class UpgradePlanTests
             }
         );
 
-        var refusal = Assert.Single(plan.Findings, finding => finding.Severity == FindingSeverity.Error);
+        var refusal = Assert.Single(plan.Findings, finding => finding.Severity == Severity.Error);
         Assert.Equal("spec.version", refusal.About);
         Assert.Contains("the kubelet of cp3 is too old", refusal.What, StringComparison.Ordinal);
     }
@@ -197,8 +195,7 @@ public sealed class UpgradePlanTests
         );
 
         Assert.Contains(plan.Findings, finding =>
-            finding is { Severity: FindingSeverity.Warning, About: "cp3" }
-            && finding.What.Contains("not a release", StringComparison.Ordinal)
+            finding is { Severity: Severity.Warning, About: "cp3" } && finding.What.Contains("not a release", StringComparison.Ordinal)
         );
         Assert.True(plan.IsPossible);
     }
@@ -211,20 +208,19 @@ public sealed class UpgradePlanTests
 
         var plan = UpgradePlan.Of(facts with { ApiUses = [new RemovedApiUsage(api, 3, Requested: true)] });
 
-        var warning = Assert.Single(plan.Findings, finding => finding.Severity == FindingSeverity.Warning);
+        var warning = Assert.Single(plan.Findings, finding => finding.Severity == Severity.Warning);
         Assert.Contains("3 objects were written in it, and clients request it", warning.What, StringComparison.Ordinal);
         Assert.Contains("networking.k8s.io/v1", warning.Remedy, StringComparison.Ordinal);
         Assert.True(plan.IsPossible);
         Assert.DoesNotContain(UpgradePlan.Of(facts with { ApiUses = [new RemovedApiUsage(api, 0, Requested: false)] }).Findings, finding =>
-            finding.Severity == FindingSeverity.Warning
+            finding.Severity == Severity.Warning
         );
     }
 
     [Fact]
     public void Of_KnownFaultOfTheTarget_IsAWarning() =>
         Assert.Contains(UpgradePlan.Of(Facts(Spec("v1.20.2", "3.5.16"), Spec("v1.20.2", "3.4.23"))).Findings, finding =>
-            finding.Severity == FindingSeverity.Warning
-            && finding.What.Contains("does not store learner promotions", StringComparison.Ordinal)
+            finding.Severity == Severity.Warning && finding.What.Contains("does not store learner promotions", StringComparison.Ordinal)
         );
 
     [Fact]
@@ -240,10 +236,10 @@ public sealed class UpgradePlanTests
         );
 
         Assert.Contains(plan.Findings, finding =>
-            finding is { Severity: FindingSeverity.Error, About: "spec.kubelet.logging.sanitization" }
+            finding is { Severity: Severity.Error, About: "spec.kubelet.logging.sanitization" }
             && finding.What.StartsWith("v1.24 removed this field", StringComparison.Ordinal)
         );
-        Assert.Contains(plan.Findings, finding => finding is { Severity: FindingSeverity.Warning, About: "spec.kubelet.crashLoopBackOff" });
+        Assert.Contains(plan.Findings, finding => finding is { Severity: Severity.Warning, About: "spec.kubelet.crashLoopBackOff" });
     }
 
     [Theory]
@@ -331,7 +327,7 @@ public sealed class UpgradePlanTests
         var plan = UpgradePlan.Of(facts with { Nodes = [.. facts.Nodes.Take(2)] });
 
         Assert.Contains(plan.Findings, finding =>
-            finding.Severity == FindingSeverity.Warning && finding.What.Contains("the rollout waits", StringComparison.Ordinal)
+            finding.Severity == Severity.Warning && finding.What.Contains("the rollout waits", StringComparison.Ordinal)
         );
     }
 
@@ -359,7 +355,7 @@ public sealed class UpgradePlanTests
             [
                 .. Names.Select(
                     (name, i) =>
-                        new NodeStateBeforeUpgrade
+                        new UpgradeNode
                         {
                             Name = name,
                             Kubernetes = running[i % running.Length].Version,

@@ -74,6 +74,6 @@ public sealed class ReleaseIndexEditTests
         Assert.Contains(new ReleaseImage("coredns", "v1.12.1", Digest[5..]), ReleaseImage.Of(again));
     }
 
-    private static ReleaseIndex Apply(ReleaseIndex? before, ReleaseIndexEntry release, DateTimeOffset now) =>
+    private static ReleaseIndex Apply(ReleaseIndex? before, Release release, DateTimeOffset now) =>
         new ReleaseIndexEdit { Release = release, ValidFor = TimeSpan.FromDays(30) }.Apply(before, now);
 }

@@ -88,7 +88,7 @@ public sealed class SignedReleaseIndexTests
         Assert.Contains(named, refusal.Message, StringComparison.Ordinal);
     }
 
-    public static TheoryData<string, ReleaseIndexEntry> BadReleases
+    public static TheoryData<string, Release> BadReleases
     {
         get
         {
@@ -110,7 +110,7 @@ public sealed class SignedReleaseIndexTests
 
     [Theory]
     [MemberData(nameof(BadReleases))]
-    public void Read_ReleaseThatCannotBe_IsNamed(string named, ReleaseIndexEntry release)
+    public void Read_ReleaseThatCannotBe_IsNamed(string named, Release release)
     {
         var publisher = new TestPublisher();
         var index = TestPublisher.Index(Now, 1, TestPublisher.Release("v1.30.1", Now) with { Name = "other" }, release);

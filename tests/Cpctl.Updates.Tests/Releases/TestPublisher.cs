@@ -42,7 +42,7 @@ internal sealed class TestPublisher
     }
 
     /// <summary>An index that is valid for a month.</summary>
-    public static ReleaseIndex Index(DateTimeOffset now, long sequence, params ReleaseIndexEntry[] releases) =>
+    public static ReleaseIndex Index(DateTimeOffset now, long sequence, params Release[] releases) =>
         new()
         {
             ApiVersion = ReleaseIndex.SupportedApiVersion,
@@ -53,7 +53,7 @@ internal sealed class TestPublisher
         };
 
     /// <summary>A release of a month ago, in channel stable.</summary>
-    public static ReleaseIndexEntry Release(string kubernetes, DateTimeOffset now, string etcd = "3.5.30") =>
+    public static Release Release(string kubernetes, DateTimeOffset now, string etcd = "3.5.30") =>
         new()
         {
             Name = kubernetes,

@@ -115,7 +115,7 @@ public sealed class ClusterVerificationTests
     public void LeftBehind_OnlyOwnKindAndOld_IsRemoved()
     {
         var own = Namespace(Own, 0);
-        var left = VerificationNamespace.LeftBehind(
+        var left = TestNamespace.LeftBehind(
             [
                 own,
                 Namespace("cpctl-verify-old", 61),
@@ -134,7 +134,7 @@ public sealed class ClusterVerificationTests
     [Fact]
     public void Pods_MeetTheRestrictedStandard()
     {
-        var manifests = new VerificationManifests(Own);
+        var manifests = new TestManifests(Own);
         JsonNode[] specs =
         [
             manifests.PodOn("cp1", "node-0", "image").Spec!,

@@ -123,7 +123,7 @@ public sealed class ServiceChecksTests
                 Run,
                 TimeProvider.System
             ),
-            new VerificationManifests(Run),
+            new TestManifests(Run),
             Pods(2)
         );
 
@@ -159,7 +159,7 @@ public sealed class ServiceChecksTests
                 Run,
                 TimeProvider.System
             ),
-            new VerificationManifests(Run),
+            new TestManifests(Run),
             Pods(nodes)
         );
 
@@ -180,7 +180,7 @@ public sealed class ServiceChecksTests
 
     private void Put(string ns, string name, string address) =>
         _kubernetes.Put(
-            VerificationResourceTypes.Services,
-            VerificationResourceTypes.New(VerificationResourceTypes.Services, ns, name, new JsonObject { ["clusterIP"] = address })
+            TestResourceTypes.Services,
+            TestResourceTypes.New(TestResourceTypes.Services, ns, name, new JsonObject { ["clusterIP"] = address })
         );
 }

@@ -15,8 +15,8 @@ namespace Cpctl.Workstation.Tests.Apply;
 public sealed class HostCATrustRulesTests : IDisposable
 {
     private static readonly PkiSettings Settings = new() { Endpoint = "lb:6443" };
-    private static readonly ClusterKeySet Ours = ClusterKeySet.Create(Settings, TimeProvider.System);
-    private static readonly ClusterKeySet Other = ClusterKeySet.Create(Settings, TimeProvider.System);
+    private static readonly SignerSet Ours = SignerSet.Create(Settings, TimeProvider.System);
+    private static readonly SignerSet Other = SignerSet.Create(Settings, TimeProvider.System);
 
     private readonly DirectoryInfo _folder = TemporaryFolder.CreateInMemory();
     private readonly List<string> _warnings = [];
@@ -199,7 +199,7 @@ public sealed class HostCATrustRulesTests : IDisposable
     [Fact]
     public void Kubeconfig_TheUserCorrectsItsServer_IsRecognisedAndStays()
     {
-        var chosen = new KubeconfigServerAddress("https://public:6443", "kubernetes");
+        var chosen = new KubeconfigServer("https://public:6443", "kubernetes");
         Store(AdminConf(Ours), Ours, chosen);
         Assert.Equal(chosen, KubeconfigFile.ServerOf(File.ReadAllText(Stored)));
         var corrected = File.ReadAllText(Stored).Replace("public:6443", "tunnel:16443", StringComparison.Ordinal);
@@ -228,26 +228,23 @@ public sealed class HostCATrustRulesTests : IDisposable
             agent-key={{Encoded(files, "agent.key")}}
             {{facts}}
             """;
-        return new(new HostEntry(name, inFile), new SilentProgress())
-        {
-            Facts = HostInspectionResult.Parse(printed, DateTimeOffset.UnixEpoch),
-        };
+        return new(new HostEntry(name, inFile), new SilentProgress()) { Facts = HostSurveyResult.Parse(printed, DateTimeOffset.UnixEpoch) };
     }
 
-    private NodePaths Files(ClusterKeySet signers, string node)
+    private NodePaths Files(SignerSet signers, string node)
     {
         var paths = new NodePaths(_folder.CreateSubdirectory(Path.GetRandomFileName()).FullName);
-        NodeCredentialWriter.EnsureControlPlane(signers, Settings, Identity(node), paths, TimeProvider.System);
+        NodeCredentials.EnsureControlPlane(signers, Settings, Identity(node), paths, TimeProvider.System);
         return paths;
     }
 
-    private string AdminConf(ClusterKeySet signers) => File.ReadAllText(Files(signers, "cp1").AdminKubeconfig);
+    private string AdminConf(SignerSet signers) => File.ReadAllText(Files(signers, "cp1").AdminKubeconfig);
 
-    private IEnumerable<string> Store(string received, ClusterKeySet trusted, KubeconfigServerAddress? server = null) =>
+    private IEnumerable<string> Store(string received, SignerSet trusted, KubeconfigServer? server = null) =>
         KubeconfigFile.Store(
             Stored,
             received,
-            new HashSet<CaPublicKeyPin> { trusted.Cluster.Active.Pin },
+            new HashSet<AuthorityPin> { trusted.Cluster.Active.Pin },
             DateTimeOffset.UnixEpoch,
             _warnings.Add,
             server

@@ -23,19 +23,15 @@ public sealed class HostDecisionTests
     [Fact]
     public void Fleet_ANodeOfAClusterAtAnotherEndpoint_StopsTheCommand()
     {
-        Assert.Null(HostCompatibilityChecker.Objection([Bare(1), Node(2)], Spec));
-        Assert.Contains(
-            "other:6443",
-            HostCompatibilityChecker.Objection([Bare(1), Node(2, "other:6443")], Spec)!.Why,
-            StringComparison.Ordinal
-        );
+        Assert.Null(HostCompatibility.Objection([Bare(1), Node(2)], Spec));
+        Assert.Contains("other:6443", HostCompatibility.Objection([Bare(1), Node(2, "other:6443")], Spec)!.Why, StringComparison.Ordinal);
     }
 
     [Fact]
     public void Fleet_TheEndpointMayMove_StopsOnlyForASecondCluster()
     {
-        Assert.Null(HostCompatibilityChecker.Objection([Node(1, "other:6443")], Spec, movesEndpoint: true));
-        Assert.NotNull(HostCompatibilityChecker.Objection([Node(1), Node(2, cluster: Guid.AllBitsSet)], Spec, movesEndpoint: true));
+        Assert.Null(HostCompatibility.Objection([Node(1, "other:6443")], Spec, movesEndpoint: true));
+        Assert.NotNull(HostCompatibility.Objection([Node(1), Node(2, cluster: Guid.AllBitsSet)], Spec, movesEndpoint: true));
     }
 
     [Theory]
@@ -45,7 +41,7 @@ public sealed class HostDecisionTests
     [InlineData(2, "10.0.0.10", "10.0.0.11", false)]
     public void Endpoint_TheFileDropsItsVirtualAddress_OnlyASingleNodeLeavesIt(int nodes, string? used, string written, bool leaves)
     {
-        var found = new WorkstationClusterResponse([.. Enumerable.Range(1, nodes).Select(number => Voter(number))], [], [], false, false)
+        var found = new ClusterResponse([.. Enumerable.Range(1, nodes).Select(number => Voter(number))], [], [], false, false)
         {
             VirtualEndpoint = used,
         };
@@ -68,17 +64,17 @@ public sealed class HostDecisionTests
     public void Rollout_AKubeletWasStaged_IsCompleteOnlyWhenEveryNodeRunsIt(string? second, RolloutPhase expected)
     {
         var complete = new RolloutReport(2, RolloutPhase.Complete, "", Paused: false, []);
-        ClusterNodeSummary[] staged = [Voter(1) with { Kubelet = "v1.34.3" }, Voter(2) with { Kubelet = second }];
+        NodeInfo[] staged = [Voter(1) with { Kubelet = "v1.34.3" }, Voter(2) with { Kubelet = second }];
 
         Assert.Equal(expected, ClusterSpecApplier.WithKubelets(complete, staged, "v1.34.3").Phase);
     }
 
     [Theory]
-    [InlineData("v1.34.3", UpgradeTrialPhases.RollingOut, RolloutPhase.Pending)]
-    [InlineData("v1.34.3", UpgradeTrialPhases.Running, RolloutPhase.Complete)]
-    [InlineData("v1.34.3", UpgradeTrialPhases.Undone, RolloutPhase.Failed)]
-    [InlineData("v1.34.3", UpgradeTrialPhases.Committed, null)]
-    [InlineData("v1.33.4", UpgradeTrialPhases.Undone, null)]
+    [InlineData("v1.34.3", TrialPhases.RollingOut, RolloutPhase.Pending)]
+    [InlineData("v1.34.3", TrialPhases.Running, RolloutPhase.Complete)]
+    [InlineData("v1.34.3", TrialPhases.Undone, RolloutPhase.Failed)]
+    [InlineData("v1.34.3", TrialPhases.Committed, null)]
+    [InlineData("v1.33.4", TrialPhases.Undone, null)]
     public void Rollout_OfATrial_EndsWhenItRunsOrIsUndone(string wanted, string phase, RolloutPhase? expected)
     {
         var complete = new RolloutReport(2, RolloutPhase.Complete, "", Paused: false, []);
@@ -96,7 +92,7 @@ public sealed class HostDecisionTests
     {
         const string listed = "REF   TYPE     DIGEST   SIZE\nr/a:1 manifest sha256:1 1.0 MiB\n";
 
-        Assert.Equal(lacks, UpgradeArtifactUploader.Lacks(listed, [(name, digest)]));
+        Assert.Equal(lacks, UpgradeStaging.Lacks(listed, [(name, digest)]));
     }
 
     [Theory]
@@ -132,16 +128,12 @@ public sealed class HostDecisionTests
         var survivor = Host(2, role);
         survivor.Facts = Node(2, endpoint).Facts;
 
-        Assert.Contains(
-            advice,
-            HostCompatibilityChecker.Objection([Bare(1), survivor], new ControlPlaneSpec())!.Why,
-            StringComparison.Ordinal
-        );
+        Assert.Contains(advice, HostCompatibility.Objection([Bare(1), survivor], new ControlPlaneSpec())!.Why, StringComparison.Ordinal);
     }
 
     [Fact]
     public void Fleet_NodesOfTwoClustersAtOneEndpoint_StopTheCommand() =>
-        Assert.NotNull(HostCompatibilityChecker.Objection([Node(1), Node(2, cluster: Guid.AllBitsSet)], Spec));
+        Assert.NotNull(HostCompatibility.Objection([Node(1), Node(2, cluster: Guid.AllBitsSet)], Spec));
 
     [Theory]
     [InlineData("machine=m1", "the machine id")]
@@ -149,14 +141,14 @@ public sealed class HostDecisionTests
     [InlineData("address=10.0.0.1", "the address")]
     [InlineData("kubelet-configured=yes", "cpctl does not manage")]
     public void Fleet_ABareHostThatConflicts_StopsTheCommand(string fact, string why) =>
-        Assert.Contains(why, HostCompatibilityChecker.Objection([Node(1), Bare(2, fact)], Spec)!.Why, StringComparison.Ordinal);
+        Assert.Contains(why, HostCompatibility.Objection([Node(1), Bare(2, fact)], Spec)!.Why, StringComparison.Ordinal);
 
     [Theory]
     [InlineData(30, null)]
     [InlineData(300, "it is 300 s ahead of this machine's")]
     [InlineData(-300, "it is 300 s behind this machine's")]
     public void Unfit_AClockThatDiffers_IsToleratedForAMinute(int seconds, string? why) =>
-        Assert.Equal(why, HostCompatibilityChecker.Unfit(Bare(1, $"time={seconds}"))?.Why);
+        Assert.Equal(why, HostCompatibility.Unfit(Bare(1, $"time={seconds}"))?.Why);
 
     [Fact]
     public void Create_AnySignOfAnExistingCluster_IsRefused()
@@ -215,8 +207,8 @@ public sealed class HostDecisionTests
     [Fact]
     public void Members_ADeadAndALiveWorkerArePruned_TheDeadOneGoesFirst()
     {
-        var live = new ClusterNodeSummary("w1", "10.0.1.1", false, false, true) { IsReady = true };
-        ClusterNodeSummary[] members = [Voter(1), live, new("w2", "10.0.1.2", false, false, false)];
+        var live = new NodeInfo("w1", "10.0.1.1", false, false, true) { IsReady = true };
+        NodeInfo[] members = [Voter(1), live, new("w2", "10.0.1.2", false, false, false)];
 
         Assert.Equal(["w2", "w1"], NodeMembershipPlan.Of([Node(1)], members, _ => true).RemovedLast.Select(member => member.Name));
     }
@@ -251,7 +243,7 @@ public sealed class HostDecisionTests
     [Fact]
     public void Members_Prune_RemovesLostNodesBeforeTheJoinsAndLiveOnesAfter()
     {
-        ClusterNodeSummary[] members = [Voter(1), Voter(2), Voter(3, isHealthy: false)];
+        NodeInfo[] members = [Voter(1), Voter(2), Voter(3, isHealthy: false)];
 
         var pruned = NodeMembershipPlan.Of([Node(1), Bare(4)], members, _ => true);
         var kept = NodeMembershipPlan.Of([Node(1), Bare(4)], members, _ => false);
@@ -284,14 +276,10 @@ public sealed class HostDecisionTests
     [Fact]
     public void File_NamesABucket_ReplacesTheDirectoryOfANewCluster()
     {
-        var written = YamlJsonConverter.Read("backup: {destination: {s3: {bucket: b}}}")!.AsObject();
+        var written = Yaml.Read("backup: {destination: {s3: {bucket: b}}}")!.AsObject();
         ClusterFileApplier.DropAlternatives(written);
 
-        var merged = KubectlApplyPrediction.Merge(
-            YamlJsonConverter.Read("backup: {destination: {directory: /srv}}")!.AsObject(),
-            written,
-            null
-        );
+        var merged = KubectlApplyPrediction.Merge(Yaml.Read("backup: {destination: {directory: /srv}}")!.AsObject(), written, null);
 
         Assert.Equal("""{"s3":{"bucket":"b"}}""", merged["backup"]!["destination"]!.ToJsonString());
     }
@@ -299,10 +287,10 @@ public sealed class HostDecisionTests
     [Fact]
     public void ConfigMap_LosesAKey_IsPreviewedWithoutIt()
     {
-        var stored = ClusterFileApplier.WithItsKeysNoted(YamlJsonConverter.Read("{metadata: {name: m}, data: {a: x, b: z}}")!.AsObject());
+        var stored = ClusterFileApplier.WithItsKeysNoted(Yaml.Read("{metadata: {name: m}, data: {a: x, b: z}}")!.AsObject());
         var last = StrictJson.Parse((string)stored["metadata"]!["annotations"]![KubectlApplyPrediction.LastAppliedAnnotation]!)!.AsObject();
 
-        var merged = KubectlApplyPrediction.Merge(stored, YamlJsonConverter.Read("{metadata: {name: m}, data: {a: x}}")!.AsObject(), last);
+        var merged = KubectlApplyPrediction.Merge(stored, Yaml.Read("{metadata: {name: m}, data: {a: x}}")!.AsObject(), last);
 
         Assert.Equal("""{"a":"x"}""", merged["data"]!.ToJsonString());
     }
@@ -312,7 +300,7 @@ public sealed class HostDecisionTests
         Assert.Equal(
             """{"a":{"b":2,"c":null},"d":null}""",
             KubectlApplyPrediction
-                .Patch(YamlJsonConverter.Read("a: {b: 2}")!.AsObject(), YamlJsonConverter.Read("{a: {b: 1, c: 1}, d: 1}")!.AsObject())
+                .Patch(Yaml.Read("a: {b: 2}")!.AsObject(), Yaml.Read("{a: {b: 1, c: 1}, d: 1}")!.AsObject())
                 .ToJsonString()
         );
 
@@ -323,14 +311,13 @@ public sealed class HostDecisionTests
     [InlineData(null, "10.0.0.9", NodeRole.ControlPlane, "no longer has the node's address 10.0.0.1: .*the node follows")]
     public void Node_AddressDiffersFromTheFileOrTheHost_IsWarnedOf(string? nodeIp, string addresses, NodeRole role, string pattern)
     {
-        var facts = HostInspectionResult.Parse($"addresses={addresses}", DateTimeOffset.UnixEpoch) with { Node = Node(1).Facts!.Node };
+        var facts = HostSurveyResult.Parse($"addresses={addresses}", DateTimeOffset.UnixEpoch) with { Node = Node(1).Facts!.Node };
         var host = new RemoteHost(new HostEntry("host1", role, NodeIP: nodeIp), new SilentProgress()) { Facts = facts };
 
-        Assert.Matches(pattern, HostCompatibilityChecker.AddressWarning(host) ?? "");
+        Assert.Matches(pattern, HostCompatibility.AddressWarning(host) ?? "");
     }
 
-    private static ClusterNodeSummary Voter(int number, bool isHealthy = true) =>
-        new($"cp{number}", $"10.0.0.{number}", true, true, isHealthy);
+    private static NodeInfo Voter(int number, bool isHealthy = true) => new($"cp{number}", $"10.0.0.{number}", true, true, isHealthy);
 
     private static RemoteHost Host(int number, NodeRole role = NodeRole.ControlPlane) =>
         new(new HostEntry($"host{number}", role), new SilentProgress());
@@ -346,7 +333,7 @@ public sealed class HostDecisionTests
     {
         var host = Host(number);
         var printed = $"time=0\nsystemd=yes\nmachine=m{number}\nhostname=cp{number}\naddress=10.0.0.{number}\n{facts}";
-        host.Facts = HostInspectionResult.Parse(printed, DateTimeOffset.UnixEpoch);
+        host.Facts = HostSurveyResult.Parse(printed, DateTimeOffset.UnixEpoch);
         return host;
     }
 

@@ -77,7 +77,7 @@ public sealed class ManifestSourceTests : IDisposable
         string[] marks = [.. texts.Select(text => text.Split('\n')[0])];
 
         Assert.NotEqual(texts[0], texts[1], StringComparer.Ordinal);
-        Assert.StartsWith(ManifestConfigMapStore.RenderedMark, marks[0], StringComparison.Ordinal);
+        Assert.StartsWith(ManifestStorage.RenderedMark, marks[0], StringComparison.Ordinal);
         Assert.Equal(marks[0], marks[1]);
         Assert.NotEqual(marks[0], marks[2], StringComparer.Ordinal);
     }

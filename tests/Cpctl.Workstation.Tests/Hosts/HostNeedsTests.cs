@@ -121,7 +121,7 @@ public sealed class HostNeedsTests
     private static RemoteHost Host(string facts, string address = "10.0.0.7") =>
         new(new HostEntry(address, NodeRole.ControlPlane), new SilentProgress())
         {
-            Facts = HostInspectionResult.Parse(
+            Facts = HostSurveyResult.Parse(
                 $"runtime=containerd\nhostname=Node1.dc1.example\naddress=192.0.2.7\naddresses=192.0.2.7 10.0.0.7 fd00::7 \n{facts}",
                 DateTimeOffset.UnixEpoch
             ),

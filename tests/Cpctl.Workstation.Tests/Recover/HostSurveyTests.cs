@@ -101,13 +101,13 @@ public sealed class HostSurveyTests : IDisposable
         return error is null ? null : Assert.IsType<CpctlException>(error).Code;
     }
 
-    private async Task<HostInspectionResult> SurveyAsync()
+    private async Task<HostSurveyResult> SurveyAsync()
     {
         var script = HostScripts.Named("survey").ToSubshell();
         foreach (var place in new[] { "var/lib/", "etc/", "proc/self/mounts" })
             script = script.Replace($"/{place}", $"{Paths.Root}/{place}", StringComparison.Ordinal);
         var run = await ProgramRunResult.RunAsync("sh", ["-c", script], TestContext.Current.CancellationToken);
         Assert.True(run.ExitCode == 0, run.Error);
-        return HostInspectionResult.Parse(run.Output, DateTimeOffset.UnixEpoch);
+        return HostSurveyResult.Parse(run.Output, DateTimeOffset.UnixEpoch);
     }
 }

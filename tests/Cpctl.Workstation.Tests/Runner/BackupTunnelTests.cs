@@ -32,7 +32,7 @@ public sealed class BackupTunnelTests : IAsyncDisposable
     {
         using var server = new TcpListener(IPAddress.Loopback, 0);
         server.Start();
-        var authority = ClusterKeySet.Create(new PkiSettings { Endpoint = "lb:6443" }, TimeProvider.System).Cluster.Bundle;
+        var authority = SignerSet.Create(new PkiSettings { Endpoint = "lb:6443" }, TimeProvider.System).Cluster.Bundle;
         var onNode = ReadOnlyApiUser.KubeconfigOf(new Uri($"https://{server.LocalEndpoint}"), authority, "c0ffee");
         Announce(BackupTunnel.Announcement(TemporaryNode.Write(_node.Paths.At("kubeconfig"), onNode)));
         using var interruption = CancellationTokenSource.CreateLinkedTokenSource(Cancel);

@@ -35,12 +35,12 @@ internal sealed class InProcessNode : IAsyncDisposable
     public Task JobsEndAsync() => Task.WhenAll(_jobs);
 
     /// <summary>Attaches to one fixed run, and returns the connection after the job's greeting.</summary>
-    public async Task<RemoteJobFrameChannel> AttachAsync(CancellationToken cancellationToken)
+    public async Task<FrameChannel> AttachAsync(CancellationToken cancellationToken)
     {
         var (toNode, fromNode) = (new Pipe(), new Pipe());
         _ = RelayAndCloseAsync();
-        var job = new RemoteJobFrameChannel(fromNode.Reader.AsStream(), toNode.Writer.AsStream());
-        await job.WriteAsync(RemoteJobFrame.Of(RemoteJobFrameKind.Attach, 0), cancellationToken);
+        var job = new FrameChannel(fromNode.Reader.AsStream(), toNode.Writer.AsStream());
+        await job.WriteAsync(RemoteJobFrame.Of(FrameKind.Attach, 0), cancellationToken);
         await job.ReadAsync(cancellationToken);
         return job;
 
@@ -61,7 +61,7 @@ internal sealed class InProcessNode : IAsyncDisposable
 
     private Task RelayAsync(string id, Stream input, Stream output, CancellationToken cancellationToken)
     {
-        var (services, run) = (new NodeCommandDependencies(TimeProvider.System, Host, Paths), new RemoteJobPaths(Paths, id));
+        var (services, run) = (new NodeServices(TimeProvider.System, Host, Paths), new RemoteJobPaths(Paths, id));
         return new RemoteJobRelay(services, run).CopyAsync(
             _ =>
             {

@@ -98,8 +98,7 @@ public sealed class SshTransportTests : IDisposable
         else
             Assert.Equal(ExitCode.Refused, (await Assert.ThrowsAsync<CpctlException>(() => choice)).Code);
 
-        static string NewAuthority() =>
-            ClusterKeySet.Create(new PkiSettings { Endpoint = "127.0.0.1:1" }, TimeProvider.System).Cluster.Bundle;
+        static string NewAuthority() => SignerSet.Create(new PkiSettings { Endpoint = "127.0.0.1:1" }, TimeProvider.System).Cluster.Bundle;
     }
 
     [Theory]

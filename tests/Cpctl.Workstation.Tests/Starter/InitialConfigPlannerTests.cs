@@ -127,7 +127,7 @@ public sealed class InitialConfigPlannerTests : IDisposable
 
         var run = await ProgramRunResult.RunAsync("sh", ["-c", $"{programs}\n{HostScripts.Named("environment").ToSubshell()}"], Cancel);
 
-        var facts = HostInspectionResult.Parse(run.Output, DateTimeOffset.UnixEpoch);
+        var facts = HostSurveyResult.Parse(run.Output, DateTimeOffset.UnixEpoch);
         Assert.Equal("10.0.0.1/24 fd00::1/64", facts["links"]);
         Assert.Equal("10.0.0.9", facts["neighbours"]);
         Assert.Equal("Kubernetes v1.33.4", facts["kubelet"]);
@@ -140,7 +140,7 @@ public sealed class InitialConfigPlannerTests : IDisposable
         var address = link.Split('/')[0];
         return new RemoteHost(new HostEntry(address, NodeRole.ControlPlane, user), new SilentProgress())
         {
-            Facts = HostInspectionResult.Parse($"address={address}\nlinks={link}\n{facts}", DateTimeOffset.UnixEpoch),
+            Facts = HostSurveyResult.Parse($"address={address}\nlinks={link}\n{facts}", DateTimeOffset.UnixEpoch),
         };
     }
 

@@ -70,7 +70,7 @@ internal static class LoadVerification
         for (var tries = 0; ; tries++)
         {
             var revision = (await members[0].StatusAsync(cancellationToken)).Revision;
-            var hashes = new List<EtcdHashKvResult>();
+            var hashes = new List<EtcdHash>();
             foreach (var member in members)
             {
                 // A linearizable read ensures that this member has reached the revision.
@@ -82,7 +82,7 @@ internal static class LoadVerification
         }
     }
 
-    internal static string? Compare(long revision, IReadOnlyList<(string Member, EtcdHashKvResult Hash)> hashes) =>
+    internal static string? Compare(long revision, IReadOnlyList<(string Member, EtcdHash Hash)> hashes) =>
         hashes.DistinctBy(pair => (pair.Hash.Hash, pair.Hash.CompactRevision)).Count() == 1
             ? null
             : $"the members' data differ at revision {revision}: {string.Join(", ", hashes.Select(pair => $"{pair.Member} has hash {pair.Hash.Hash:x8} (compacted {pair.Hash.CompactRevision})"))}";

@@ -24,7 +24,7 @@ internal sealed class Installer(World world)
     /// <summary>The hosts model little of what preflight examines. The check of the clock stays, because clocks can be wrong.</summary>
     private static readonly string[] Ignored =
     [
-        .. PreflightCheckCatalog
+        .. PreflightCatalog
             .All.Where(check => check.CanBeIgnored && check.Name != "clock")
             .SelectMany(check => new[] { "--ignore", check.Name }),
     ];

@@ -33,7 +33,7 @@ internal static class Shell
         {
             try
             {
-                using var api = ClusterConnection.Open(services, KubeconfigSelection.WithoutHome);
+                using var api = ClusterConnection.Open(services, ClusterTarget.WithoutHome);
                 await use(api, token);
                 return 0;
             }

@@ -44,7 +44,7 @@ internal sealed class ApiContract(Stage stage, KubernetesClient client)
             new(to, stage.Time, NullLogger.Instance, new() { IsDryRun = isDryRun });
     }
 
-    private static JsonObject Read(string yaml) => YamlJsonConverter.Read($"{{{yaml}}}")!.AsObject();
+    private static JsonObject Read(string yaml) => Yaml.Read($"{{{yaml}}}")!.AsObject();
 
     private static string? Print(JsonNode? node) =>
         node is JsonObject fields

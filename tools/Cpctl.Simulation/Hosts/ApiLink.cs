@@ -26,7 +26,7 @@ internal sealed class ApiLink
 
     public ApiLink(SimulatedProcess process, Container container, string kubeconfig)
     {
-        var config = YamlJsonConverter.Read(File.ReadAllText(container.Resolve(kubeconfig)))!;
+        var config = Yaml.Read(File.ReadAllText(container.Resolve(kubeconfig)))!;
         var cluster = config["clusters"]![0]!["cluster"]!;
         (_process, _server) = (process, new Uri($"{cluster["server"]}"));
         _authorities = File.ReadAllText(container.Resolve($"{cluster["certificate-authority"]}"));

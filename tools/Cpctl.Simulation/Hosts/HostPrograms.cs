@@ -34,7 +34,7 @@ internal static class HostPrograms
         await MachineServiceHeartbeatWriter.RunAsync(paths, LoopAsync, process.Time);
         return 0;
 
-        async Task LoopAsync(MachineServiceActivityTracker progress)
+        async Task LoopAsync(MachineServiceActivity progress)
         {
             // The runner starts each command as "env VARIABLES timeout OPTION LIMIT COMMAND".
             var programs = new HostCommandRunner((_, words, token) => RunAsync(process, [.. words.Skip(5)], token), progress);

@@ -16,7 +16,7 @@ internal static class Kubelet
     {
         var text = File.ReadAllText(command.Resolve(command.Flag("config")!));
         var fatal = command.FatalFlag ?? Array.Find(text.Split(), word => word.Contains($"{Container.Fatal}-", StringComparison.Ordinal));
-        if (fatal is not null || YamlJsonConverter.Read(text) is not JsonObject config)
+        if (fatal is not null || Yaml.Read(text) is not JsonObject config)
         {
             process.Log($"\"command failed\" err=\"failed to run Kubelet: invalid setting {fatal}\"");
             return 1;

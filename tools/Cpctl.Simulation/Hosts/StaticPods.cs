@@ -57,7 +57,7 @@ internal sealed class StaticPods(SimulatedProcess kubelet, string node)
 
         try
         {
-            var read = YamlJsonConverter.Read(File.ReadAllText(file));
+            var read = Yaml.Read(File.ReadAllText(file));
             return _parsed[version] = read is JsonObject pod && pod["spec"] is JsonObject ? new PodFile(pod, node) : null;
         }
         catch (YamlFormatException e)

@@ -19,7 +19,7 @@ internal sealed class Units(Machine machine)
 
     public async Task<int> RunAsync(SimulatedProcess systemd)
     {
-        if (new DirectoryInfo(KubeletSystemdUnits.FileOf(_paths, Wants)) is { Exists: true } enabled)
+        if (new DirectoryInfo(KubeletUnits.FileOf(_paths, Wants)) is { Exists: true } enabled)
             Systemctl(["start", .. enabled.GetFileSystemInfos().Select(link => link.Name).Order(StringComparer.Ordinal)]);
         for (var second = 0; systemd.IsAlive; second++)
         {
@@ -59,7 +59,7 @@ internal sealed class Units(Machine machine)
 
     private void Change(string verb, string unit, bool isNow)
     {
-        var link = new FileInfo(KubeletSystemdUnits.FileOf(_paths, $"{Wants}/{unit}"));
+        var link = new FileInfo(KubeletUnits.FileOf(_paths, $"{Wants}/{unit}"));
         if (verb is "enable" or "disable")
         {
             link.Directory!.Create();
@@ -72,7 +72,7 @@ internal sealed class Units(Machine machine)
         {
             _active.Remove(unit);
             _processes.GetValueOrDefault(unit)?.Kill();
-            _kubeletStarts = unit == KubeletSystemdUnits.Kubelet ? 0 : _kubeletStarts;
+            _kubeletStarts = unit == KubeletUnits.Kubelet ? 0 : _kubeletStarts;
         }
 
         if (verb is "start" or "restart" || (verb == "enable" && isNow))
@@ -92,20 +92,20 @@ internal sealed class Units(Machine machine)
     /// <summary>Does the work of the path units, of the guard script's watch, and of Restart=.</summary>
     private void Supervise(int second)
     {
-        if (second % 5 == 0 && _active.Contains(KubeletSystemdUnits.TrialPath) && File.Exists(_paths.KubeletTrialFile) && IsOverdue())
+        if (second % 5 == 0 && _active.Contains(KubeletUnits.TrialPath) && File.Exists(_paths.KubeletTrialFile) && IsOverdue())
         {
             File.Move(_paths.KubeletTrialFile, _paths.KubeletPutBackFile, overwrite: true);
             HostSystem.Write(_paths.KubeletRestartFile, "");
         }
 
-        if (_active.Contains(KubeletSystemdUnits.RestartPath) && File.Exists(_paths.KubeletRestartFile))
+        if (_active.Contains(KubeletUnits.RestartPath) && File.Exists(_paths.KubeletRestartFile))
         {
             File.Delete(_paths.KubeletRestartFile);
-            Change("restart", KubeletSystemdUnits.Kubelet, isNow: false);
+            Change("restart", KubeletUnits.Kubelet, isNow: false);
         }
 
-        if (_active.Contains(KubeletSystemdUnits.Kubelet))
-            Start(KubeletSystemdUnits.Kubelet, StartKubeletAsync, "kubelet");
+        if (_active.Contains(KubeletUnits.Kubelet))
+            Start(KubeletUnits.Kubelet, StartKubeletAsync, "kubelet");
         if (second % 20 == 0 && _active.Contains(HostSystemdUnits.Repair))
             Start(HostSystemdUnits.Repair, HostPrograms.RepairAsync);
         if (second % 2 == 0 && _active.Contains(HostSystemdUnits.RequestPath) && File.Exists(_paths.MachineRequestFile))
@@ -121,7 +121,7 @@ internal sealed class Units(Machine machine)
     {
         if (!File.Exists(_paths.KubeletConfigFile))
         {
-            _active.Remove(KubeletSystemdUnits.Kubelet);
+            _active.Remove(KubeletUnits.Kubelet);
             return 0;
         }
 
@@ -138,8 +138,8 @@ internal sealed class Units(Machine machine)
         await _processes[HostSystemdUnits.Repair].Ended;
         process.Stopping.ThrowIfCancellationRequested();
 
-        var variables = SystemdServiceDefinition.Assignments(SystemdServiceDefinition.Lines(_paths.KubeletEnvironmentFile));
-        string[] arguments = [HostSystem.KubeletProgram, .. SystemdServiceDefinition.Words(variables["CPCTL_KUBELET_ARGS"])];
+        var variables = SystemdService.Assignments(SystemdService.Lines(_paths.KubeletEnvironmentFile));
+        string[] arguments = [HostSystem.KubeletProgram, .. SystemdService.Words(variables["CPCTL_KUBELET_ARGS"])];
         var image = $"kubelet:{version.Split(' ')[^1]}";
         return await Kubelet.RunAsync(process, new Container("kubelet", image, arguments, variables, _paths.At));
     }
@@ -148,7 +148,7 @@ internal sealed class Units(Machine machine)
     private async Task<int> RebootAsync(SimulatedProcess process)
     {
         var boots = machine.Boots;
-        foreach (var unit in new[] { HostSystemdUnits.Service, HostSystemdUnits.Repair, KubeletSystemdUnits.Kubelet })
+        foreach (var unit in new[] { HostSystemdUnits.Service, HostSystemdUnits.Repair, KubeletUnits.Kubelet })
             _processes.GetValueOrDefault(unit)?.Kill();
         if (_active.Contains(HostSystemdUnits.Shutdown))
             await machine.Start("cpctl-hand-over", HostPrograms.HandOverAsync).Ended;

@@ -35,7 +35,7 @@ internal sealed class ApiServer : Server
     public ApiServer(SimulatedProcess process, Container container)
     {
         (_process, _container, _authenticator) = (process, container, new Authenticator(container, process.Time));
-        _encryption = new EncryptionProviders(Read("encryption-provider-config") is { } text ? YamlJsonConverter.Read(text) : null);
+        _encryption = new EncryptionProviders(Read("encryption-provider-config") is { } text ? Yaml.Read(text) : null);
         _etcdServers = [.. container.Flag("etcd-servers")!.Split(',').Select(url => new Uri(url))];
         _etcdAuthorities = Read("etcd-cafile") ?? "";
     }

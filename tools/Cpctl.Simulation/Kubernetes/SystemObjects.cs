@@ -46,7 +46,7 @@ internal static class SystemObjects
         if (published.Contains(authorities, StringComparison.Ordinal))
             return;
 
-        var all = CaBundleParser.Read(published + authorities).Select(one => one.ExportCertificatePem() + "\n");
+        var all = AuthorityBundle.Read(published + authorities).Select(one => one.ExportCertificatePem() + "\n");
         var patch = new JsonObject
         {
             ["metadata"] = new JsonObject { ["name"] = Authentication, ["namespace"] = "kube-system" },

@@ -8,7 +8,7 @@ using Cpctl.Simulation.Kernel;
 namespace Cpctl.Simulation.Networking;
 
 /// <summary>The network as one simulated process sees it. It has no DNS and no HTTP proxies, and drops UDP.</summary>
-internal sealed class SimulatedNetwork(SimulatedProcess process) : NetworkConnector
+internal sealed class SimulatedNetwork(SimulatedProcess process) : Network
 {
     /// <summary>The port that stands for the container runtime's Unix socket.</summary>
     public const int RuntimePort = 1;

@@ -43,7 +43,7 @@ internal static class CpctlProgram
         // Code that lacks a seam then finds no real program, such as systemctl.
         Environment.SetEnvironmentVariable("PATH", process.World.Root);
         SimulatedNetwork.Enter(process);
-        AgentOperatingSystem.Current = new SimulatedAgentHost(process);
+        AgentHost.Current = new SimulatedAgentHost(process);
         var console = new CliConsole(TextReader.Null, output, output, inIsTerminal: false, outIsTerminal: false, errorIsTerminal: false)
         {
             OpenInput = () => Stream.Null,

@@ -11,7 +11,7 @@ using Cpctl.Simulation.Networking;
 namespace Cpctl.Simulation.Programs;
 
 /// <summary>The kernel, as the agent's code sees it from one process.</summary>
-internal sealed class SimulatedAgentHost(SimulatedProcess process) : AgentOperatingSystem
+internal sealed class SimulatedAgentHost(SimulatedProcess process) : AgentHost
 {
     private const int FirstFreePort = 32768;
 

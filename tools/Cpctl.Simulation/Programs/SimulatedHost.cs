@@ -56,7 +56,7 @@ internal sealed class SimulatedHost(SimulatedProcess process) : IHost
 
         var file = _machine.Paths.KubeletEnvironmentFile;
         var flags = File.Exists(file) ? File.ReadAllText(file).Split("CPCTL_KUBELET_ARGS=\"")[^1].Split('"')[0] : "";
-        return [new RunningProcess(KubeletId, ["/usr/bin/kubelet", .. flags.Split(' ')], KubeletSystemdUnits.Kubelet)];
+        return [new RunningProcess(KubeletId, ["/usr/bin/kubelet", .. flags.Split(' ')], KubeletUnits.Kubelet)];
     }
 
     public long FreeBytes(string path) => new SimulatedPlatform(process).FreeBytes(path);

@@ -50,7 +50,5 @@ internal sealed class Deletions(Truth truth)
     private bool AllHaveTheKeys() =>
         truth.Objects.Get("secrets", WellKnownNames.SystemNamespace, WellKnownNames.SignersSecret) is { } secret
         && (string?)secret["metadata"]!["annotations"]?[WellKnownNames.GenerationAnnotation] is var published
-        && truth
-            .WithRole(NodeRoles.ControlPlane)
-            .All(one => $"{new LocalClusterKeySetCache(one.Paths).Current()?.Generation}" == published);
+        && truth.WithRole(NodeRoles.ControlPlane).All(one => $"{new LocalSignerSetCache(one.Paths).Current()?.Generation}" == published);
 }

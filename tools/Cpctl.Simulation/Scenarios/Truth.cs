@@ -46,7 +46,7 @@ internal sealed class Truth(World world)
 
     /// <summary>The operation that holds the gate.</summary>
     public DisruptionRequest? Grant =>
-        EtcdCluster.Store.Get(EtcdDisruptionGateStore.Key) is { Value.Length: > 0 } stored
+        EtcdCluster.Store.Get(EtcdGateStore.Key) is { Value.Length: > 0 } stored
             ? JsonSerializer.Deserialize(stored.Value, DisruptionGateJson.Default.DisruptionGateState)?.Holder?.Claim
             : null;
 

@@ -22,7 +22,7 @@ internal sealed class RegistryClient(ReleaseHttpClient remote, RegistryCredentia
     /// <summary>One login per image name, because a token is valid for one repository.</summary>
     private readonly Dictionary<string, RegistryLogin> _logins = new(StringComparer.Ordinal);
 
-    public string Describe(string name) => ImageNameNormalizer.Repository(CoreDnsReleases.PathOf(prefix.TrimEnd('/'), name));
+    public string Describe(string name) => ImageName.Repository(CoreDnsReleases.PathOf(prefix.TrimEnd('/'), name));
 
     public Task<OciManifest?> ManifestAsync(string name, string reference, CancellationToken cancellationToken) =>
         RunAsync(

@@ -115,7 +115,7 @@ internal sealed class RegistryCredentialProvider(DockerConfigCredentials? file, 
         catch (Exception e) when (e is Win32Exception or InvalidDataException || (e is OperationCanceledException && limit.TimedOut))
         {
             var why = e is OperationCanceledException ? $"it did not finish within {HelperLimit.TotalSeconds} s" : e.Message;
-            return (null, UntrustedTextEscaper.OfLine($"the credential helper {program} gave no credentials for {server}: {why}"));
+            return (null, EscapedText.OfLine($"the credential helper {program} gave no credentials for {server}: {why}"));
         }
     }
 }

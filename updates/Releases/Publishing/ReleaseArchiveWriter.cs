@@ -62,7 +62,7 @@ internal sealed class ReleaseArchiveWriter : IImageTarget
         if (tag is not null)
         {
             // Also name the image by its digest, because containerd finds a pinned image only by such a name.
-            var repository = ImageNameNormalizer.Repository(CoreDnsReleases.PathOf(_repository.TrimEnd('/'), name, tag));
+            var repository = ImageName.Repository(CoreDnsReleases.PathOf(_repository.TrimEnd('/'), name, tag));
             _images[$"{repository}:{tag}"] = _images[$"{repository}@{manifest.Self.Digest}"] = manifest.Self;
         }
 

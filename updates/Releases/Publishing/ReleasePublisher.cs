@@ -132,7 +132,7 @@ public sealed class ReleasePublisher : IDisposable
         var (_, index) = await OpenAsync(source, place, publicKeys, cancellationToken);
         if (place is not ReleaseArchiveReader archive)
             return new(index, []);
-        var releases = ReleasePublishValidator.Choose(index, archive.Releases);
+        var releases = PublishRules.Choose(index, archive.Releases);
         var images = await ResolvedReleaseImage.FindAsync(releases.SelectMany(ReleaseImage.Of), archive, cancellationToken);
         foreach (var image in images)
             await image.CopyAsync(target: null, cancellationToken);
@@ -148,7 +148,7 @@ public sealed class ReleasePublisher : IDisposable
         CancellationToken cancellationToken
     )
     {
-        var copiesImages = ReleasePublishValidator.CopiesImages(request);
+        var copiesImages = PublishRules.CopiesImages(request);
         var source = PlaceOf(request.Source, isDirectory: Directory.Exists(request.Source));
         var target = PlaceOf(request.Target, isDirectory: !request.Target.EndsWith(".json", StringComparison.Ordinal), push: true);
         if (target is HttpReleaseIndexLocation)
@@ -166,10 +166,7 @@ public sealed class ReleasePublisher : IDisposable
         var wasThere = await IsThereAsync();
 
         var archive = request.ImagesFrom is null ? source as ReleaseArchiveReader : null;
-        var releases = ReleasePublishValidator.Choose(
-            index,
-            request.Releases.Count == 0 && archive is not null ? archive.Releases : request.Releases
-        );
+        var releases = PublishRules.Choose(index, request.Releases.Count == 0 && archive is not null ? archive.Releases : request.Releases);
         var images = copiesImages
             ? await ResolvedReleaseImage.FindAsync(
                 releases.SelectMany(ReleaseImage.Of),
@@ -209,7 +206,7 @@ public sealed class ReleasePublisher : IDisposable
         return report;
 
         async Task<bool> IsThereAsync() =>
-            ReleasePublishValidator.CheckReplacement(request.Target, await target.ReadAsync(cancellationToken), signed, index.Sequence);
+            PublishRules.CheckReplacement(request.Target, await target.ReadAsync(cancellationToken), signed, index.Sequence);
 
         async Task CopyAsync(IImageTarget to)
         {
@@ -222,8 +219,8 @@ public sealed class ReleasePublisher : IDisposable
     }
 
     private IReleaseIndexLocation PlaceOf(string address, bool isDirectory, bool push = false) =>
-        ReleasePublishValidator.IsRemote(address) ? _remote.IndexAt(address, push)
-        : ReleasePublishValidator.IsArchive(address) ? new ReleaseArchiveReader(address)
+        PublishRules.IsRemote(address) ? _remote.IndexAt(address, push)
+        : PublishRules.IsArchive(address) ? new ReleaseArchiveReader(address)
         : new FileReleaseIndexLocation(isDirectory ? Path.Combine(address, SignedReleaseIndex.FileName) : address);
 
     private async Task<(SignedReleaseIndex Signed, ReleaseIndex Index)> OpenAsync(

@@ -91,5 +91,5 @@ internal static class YamlWriter
 
     // Whether the text has invisible characters, which need double quotes: YAML 1.1 treats Unicode line separators as line breaks, byte
     // order marks get dropped, and a character that is escaped for the terminal must still parse back to itself.
-    private static bool HasInvisibleCharacter(string text) => UntrustedTextEscaper.TryFindHidden(text, out _, out _);
+    private static bool HasInvisibleCharacter(string text) => EscapedText.TryFindHidden(text, out _, out _);
 }

@@ -65,7 +65,7 @@ internal static class AddressFamilyRules
     /// <summary>Rejects flags that stop a component from starting in a dual-stack cluster.</summary>
     private static IEnumerable<ConfigProblem> CheckFlags(ControlPlaneSpec spec, ReleaseVersion version)
     {
-        if (FlagNameNormalizer.TryGet(spec.ControllerManager.ExtraArgs, "node-cidr-mask-size", out _))
+        if (FlagName.TryGet(spec.ControllerManager.ExtraArgs, "node-cidr-mask-size", out _))
         {
             yield return new ConfigProblem(
                 "spec.controllerManager.extraArgs.node-cidr-mask-size",
@@ -75,11 +75,7 @@ internal static class AddressFamilyRules
             );
         }
 
-        if (
-            version.Minor < CloudProviderSince
-            && spec.Kubelet?.ExtraArgs is { } flags
-            && FlagNameNormalizer.TryGet(flags, "cloud-provider", out _)
-        )
+        if (version.Minor < CloudProviderSince && spec.Kubelet?.ExtraArgs is { } flags && FlagName.TryGet(flags, "cloud-provider", out _))
         {
             yield return new ConfigProblem(
                 "spec.kubelet.extraArgs.cloud-provider",
@@ -99,7 +95,7 @@ internal static class AddressFamilyRules
             yield break;
 
         var (name, other) = first == AddressFamily.InterNetwork ? ("IPv4", "IPv6") : ("IPv6", "IPv4");
-        yield return SubnetListParser.IsDualStack(spec.Networking)
+        yield return Subnets.IsDualStack(spec.Networking)
             ? new ConfigProblem(
                 PodField,
                 $"begins with an {name} range, and the first address of this node is {address}",
@@ -119,7 +115,7 @@ internal static class AddressFamilyRules
     private static List<AddressFamily>? Families(string subnet)
     {
         var families = new List<AddressFamily>();
-        foreach (var text in SubnetListParser.Of(subnet))
+        foreach (var text in Subnets.Of(subnet))
         {
             if (!IpRange.TryParse(text, out var range))
                 return null;

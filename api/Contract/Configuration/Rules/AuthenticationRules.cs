@@ -50,7 +50,7 @@ internal static class AuthenticationRules
             }
         }
 
-        if (oidc.CertificateAuthority is { Length: > 0 } pem && !PemCertificateValidator.AreIn(pem))
+        if (oidc.CertificateAuthority is { Length: > 0 } pem && !PemCertificates.AreIn(pem))
         {
             yield return new ConfigProblem(
                 $"{Field}.certificateAuthority",

@@ -105,7 +105,7 @@ internal static class AuthnAuthzConfigRules
 
     private static IEnumerable<ConfigProblem> CheckFlags(string field, ControlPlaneSpec spec, Func<string, bool> isRefusedBeside) =>
         spec
-            .ApiServer.ExtraArgs.Keys.Where(flag => isRefusedBeside(FlagNameNormalizer.Normalised(flag)))
+            .ApiServer.ExtraArgs.Keys.Where(flag => isRefusedBeside(FlagName.Normalised(flag)))
             .Select(flag => new ConfigProblem(
                 field,
                 $"can't be set beside extraArgs.{flag}",

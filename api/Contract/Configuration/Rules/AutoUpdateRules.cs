@@ -57,7 +57,7 @@ internal static class AutoUpdateRules
                 "Use https in source, or remove caBundle."
             );
         }
-        else if (updates.CaBundle is { Length: > 0 } pem && !PemCertificateValidator.AreIn(pem))
+        else if (updates.CaBundle is { Length: > 0 } pem && !PemCertificates.AreIn(pem))
         {
             yield return new ConfigProblem(
                 $"{Path}.caBundle",

@@ -43,7 +43,7 @@ internal static class BackupS3Rules
         if (!s3.PathStyle && VirtualHostProblem(s3.Bucket, endpoint) is { } why)
             yield return new ConfigProblem($"{path}.pathStyle", $"{s3.Bucket}.{endpoint.Host} can't be used", why, "Set pathStyle: true.");
 
-        if (s3.CaBundle is { Length: > 0 } pem && (!secure || !PemCertificateValidator.AreIn(pem)))
+        if (s3.CaBundle is { Length: > 0 } pem && (!secure || !PemCertificates.AreIn(pem)))
         {
             yield return secure
                 ? new ConfigProblem(

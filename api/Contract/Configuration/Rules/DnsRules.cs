@@ -26,11 +26,11 @@ internal static class DnsRules
     )
     {
         var (field, domain, own) = ($"{path}.domain", stub.Domain, spec.Networking.DnsDomain);
-        if ((IpRange.TryParseAddress(domain, out _) ? "it is an address" : HostNameValidator.Problem(domain)) is { } complaint)
+        if ((IpRange.TryParseAddress(domain, out _) ? "it is an address" : HostNames.Problem(domain)) is { } complaint)
         {
             yield return new(field, $"\"{domain}\" is not a domain", complaint, "Use a name such as corp.example.org or 10.in-addr.arpa.");
         }
-        else if (domain == own || HostNameValidator.IsWithin(domain, $"svc.{own}") || HostNameValidator.IsWithin(domain, $"pod.{own}"))
+        else if (domain == own || HostNames.IsWithin(domain, $"svc.{own}") || HostNames.IsWithin(domain, $"pod.{own}"))
         {
             yield return new(
                 field,

@@ -20,7 +20,7 @@ internal static class EndpointRules
         {
             var name = spec.CertSANs[i];
             var field = $"spec.certSANs[{i}]";
-            if (HostNameValidator.Problem(name.StartsWith("*.", StringComparison.Ordinal) ? name[2..] : name) is { } complaint)
+            if (HostNames.Problem(name.StartsWith("*.", StringComparison.Ordinal) ? name[2..] : name) is { } complaint)
             {
                 yield return new ConfigProblem(
                     field,
@@ -55,7 +55,7 @@ internal static class EndpointRules
             yield break;
         }
 
-        if (HostNameValidator.Problem(host) is { } complaint)
+        if (HostNames.Problem(host) is { } complaint)
         {
             yield return new ConfigProblem(
                 EndpointField,
@@ -72,7 +72,7 @@ internal static class EndpointRules
             var (name, subnet) in new[] { ("pod subnet", spec.Networking.PodSubnet), ("service subnet", spec.Networking.ServiceSubnet) }
         )
         {
-            if (SubnetListParser.Containing(subnet, address) is { } range)
+            if (Subnets.Containing(subnet, address) is { } range)
             {
                 yield return new ConfigProblem(
                     EndpointField,

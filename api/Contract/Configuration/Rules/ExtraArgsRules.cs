@@ -13,7 +13,7 @@ internal static class ExtraArgsRules
             .. Check("scheduler", spec.Scheduler.ExtraArgs, ReservedFlags.Scheduler),
             .. Check("kubelet", spec.Kubelet?.ExtraArgs ?? new Dictionary<string, string>(), ReservedFlags.Kubelet),
             .. spec
-                .ApiServer.ExtraArgs.Where(given => FlagNameNormalizer.Normalised(given.Key) == RuntimeConfigRules.Flag)
+                .ApiServer.ExtraArgs.Where(given => FlagName.Normalised(given.Key) == RuntimeConfigRules.Flag)
                 .SelectMany(given => RuntimeConfigRules.Check(FieldOf("apiServer", given.Key), given.Value)),
         ];
 
@@ -27,7 +27,7 @@ internal static class ExtraArgsRules
         foreach (var flag in extraArgs.Keys)
         {
             var field = FieldOf(component, flag);
-            var normalised = FlagNameNormalizer.Normalised(flag);
+            var normalised = FlagName.Normalised(flag);
             if (flag.Length == 0 || flag[0] == '-' || !flag.All(c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c) || c is '-' or '_'))
             {
                 yield return new ConfigProblem(

@@ -25,8 +25,8 @@ internal static class ImageRules
     }
 
     private static ConfigProblem? OfKubernetes(string field, string? image, ReleaseVersion version) =>
-        image is null || ReleaseVersion.TryParse(ImageTagParser.Of(image)) == version ? null
-        : ReleaseVersion.TryParse(ImageTagParser.Of(image)) is { } other
+        image is null || ReleaseVersion.TryParse(ImageTag.Of(image)) == version ? null
+        : ReleaseVersion.TryParse(ImageTag.Of(image)) is { } other
             ? Other(field, $"is an image of v{other}, and spec.version is v{version}", $"v{version}")
         : new(
             $"spec.images.{field}",
@@ -38,7 +38,7 @@ internal static class ImageRules
     /// <summary>Checks the etcd image. Its tags have many formats, so only a tag that names a different version is rejected.</summary>
     private static IEnumerable<ConfigProblem> OfEtcd(ControlPlaneSpec spec) =>
         spec.Images.Etcd is { } image
-        && ReleaseVersion.TryParse(ImageTagParser.Of(image)) is { } tagged
+        && ReleaseVersion.TryParse(ImageTag.Of(image)) is { } tagged
         && ReleaseVersion.TryParse(spec.EtcdVersion) is { } version
         && tagged != version
             ?

@@ -16,7 +16,7 @@ internal static class KubeletFieldRules
     /// containerd's default socket, the only value accepted in <c>spec.kubelet.containerRuntimeEndpoint</c>. Users set the socket for each
     /// node with --cri-socket instead; this value is allowed so that existing specs stay valid.
     /// </summary>
-    private const string UsualRuntime = "unix://" + ContainerRuntimeSocketPaths.Containerd;
+    private const string UsualRuntime = "unix://" + RuntimeSockets.Containerd;
 
     private static readonly (string Field, string Why)[] Owned =
     [

@@ -43,7 +43,7 @@ internal static partial class KubeletFlagRules
                     "Write the value in other printable ASCII characters."
                 );
             }
-            else if (FlagNameNormalizer.Normalised(flag) == Labels)
+            else if (FlagName.Normalised(flag) == Labels)
             {
                 foreach (var problem in value.Split(',').Select(label => CheckLabel(field, label)).OfType<ConfigProblem>())
                     yield return problem;

@@ -15,7 +15,7 @@ internal static class KubeletSourceRules
         if (spec.Kubelet?.Source is not { Image: { } image } source || ReleaseVersion.TryParse(spec.Version) is not { } server)
             return [];
 
-        return Problem(source, ImageTagParser.Version(image), server) is { } problem ? [problem] : [];
+        return Problem(source, ImageTag.Version(image), server) is { } problem ? [problem] : [];
     }
 
     private static ConfigProblem? Problem(KubeletSourceSpec source, ReleaseVersion? version, ReleaseVersion server) =>

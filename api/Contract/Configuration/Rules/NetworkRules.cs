@@ -52,7 +52,7 @@ internal static class NetworkRules
     {
         foreach (var (field, subnet) in new[] { (PodField, spec.Networking.PodSubnet), (ServiceField, spec.Networking.ServiceSubnet) })
         {
-            if (SubnetListParser.Containing(subnet, address) is { } range)
+            if (Subnets.Containing(subnet, address) is { } range)
             {
                 yield return new ConfigProblem(
                     field,
@@ -72,7 +72,7 @@ internal static class NetworkRules
     private static List<IpRange> Read(string field, string subnet, List<ConfigProblem> problems)
     {
         var ranges = new List<IpRange>();
-        foreach (var text in SubnetListParser.Of(subnet))
+        foreach (var text in Subnets.Of(subnet))
         {
             if (IpRange.TryParse(text, out var range))
                 ranges.Add(range);

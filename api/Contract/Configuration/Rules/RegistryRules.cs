@@ -46,7 +46,7 @@ public static class RegistryRules
             }
         }
 
-        if (registry.Ca is { } pem && !PemCertificateValidator.AreIn(pem))
+        if (registry.Ca is { } pem && !PemCertificates.AreIn(pem))
         {
             yield return new(
                 $"{field}.ca",
@@ -69,7 +69,7 @@ public static class RegistryRules
             ? (host[..colon], host[(colon + 1)..])
             : (host, "443");
         return ushort.TryParse(port, NumberStyles.None, CultureInfo.InvariantCulture, out _)
-            ? HostNameValidator.Problem(name)
+            ? HostNames.Problem(name)
             : $"{port} is no port";
     }
 }

@@ -33,7 +33,7 @@ internal static class UpgradeTrialRules
 
     private static IEnumerable<ConfigProblem> Check(string component, IReadOnlyDictionary<string, string> extraArgs) =>
         extraArgs
-            .Keys.Where(flag => Flags.Contains(FlagNameNormalizer.Normalised(flag), StringComparer.Ordinal))
+            .Keys.Where(flag => Flags.Contains(FlagName.Normalised(flag), StringComparer.Ordinal))
             .Select(flag => new ConfigProblem(
                 $"spec.{component}.extraArgs.{flag}",
                 "can't be combined with a trial",

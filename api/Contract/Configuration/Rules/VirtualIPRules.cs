@@ -48,10 +48,7 @@ internal static class VirtualIPRules
             }
 
             if (
-                (
-                    SubnetListParser.Containing(spec.Networking.PodSubnet, address)
-                    ?? SubnetListParser.Containing(spec.Networking.ServiceSubnet, address)
-                ) is
+                (Subnets.Containing(spec.Networking.PodSubnet, address) ?? Subnets.Containing(spec.Networking.ServiceSubnet, address)) is
                 { } range
             )
             {

@@ -103,7 +103,7 @@ public sealed class ComponentFieldTests
         Assert.Equal($"c.yaml:5:{said}", Assert.Single(Read("v1.36.2", line).Problems).ToString());
 
         // The API server lets it pass: the operator says the same about the object.
-        var spec = YamlJsonConverter.Read($"version: v1.36.2\n{line}").Deserialize(ApiJson.Default.ControlPlaneSpec)!;
+        var spec = Yaml.Read($"version: v1.36.2\n{line}").Deserialize(ApiJson.Default.ControlPlaneSpec)!;
         Assert.EndsWith($": {Assert.Single(ControlPlaneRules.Check(spec))}", $": {said}", StringComparison.Ordinal);
     }
 

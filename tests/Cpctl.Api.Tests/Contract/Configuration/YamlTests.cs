@@ -24,13 +24,13 @@ public sealed class YamlTests
     [InlineData("!!str 5", "\"5\"")]
     [InlineData("9223372036854775808", "9223372036854775808")]
     public void Read_Scalar_HasTheTypeItLooksLike(string written, string json) =>
-        Assert.Equal($"{{\"a\":{json}}}", YamlJsonConverter.Read($"a: {written}")!.ToJsonString());
+        Assert.Equal($"{{\"a\":{json}}}", Yaml.Read($"a: {written}")!.ToJsonString());
 
     [Theory]
     [InlineData("a: 1\n---\nb:\n\tc: 1\n")]
     [InlineData("a: 1\n---\nb: x\n\tc: 1\n")]
     public void ReadAll_ATabInTheSecondDocument_IsReportedOnItsLine(string text) =>
-        Assert.Equal(4, Assert.Throws<YamlFormatException>(() => YamlJsonConverter.ReadAll(text)).Position.Line);
+        Assert.Equal(4, Assert.Throws<YamlFormatException>(() => Yaml.ReadAll(text)).Position.Line);
 
     [Theory]
     [InlineData("x: &a [*a]")]
@@ -38,7 +38,7 @@ public sealed class YamlTests
     [InlineData("a: !!binary abcd")]
     [InlineData("a: 1\n---\nb: 2")]
     [InlineData("a: 'x\n")]
-    public void Read_WhatIsNoPlainDocument_Throws(string text) => Assert.Throws<YamlFormatException>(() => YamlJsonConverter.Read(text));
+    public void Read_WhatIsNoPlainDocument_Throws(string text) => Assert.Throws<YamlFormatException>(() => Yaml.Read(text));
 
     [Fact]
     public void Read_AliasBomb_IsRefused()
@@ -51,18 +51,17 @@ public sealed class YamlTests
                     .Select(c => $"{(char)c}: &{(char)c} [{string.Join(',', Enumerable.Repeat($"*{(char)(c - 1)}", 9))}]\n")
             );
 
-        Assert.Throws<YamlFormatException>(() => YamlJsonConverter.Read(bomb));
+        Assert.Throws<YamlFormatException>(() => Yaml.Read(bomb));
     }
 
     [Fact]
-    public void ReadAll_SeveralDocuments_SkipsEmptyOnes() =>
-        Assert.Equal(2, YamlJsonConverter.ReadAll("---\na: 1\n---\n---\nb: 2\n").Count);
+    public void ReadAll_SeveralDocuments_SkipsEmptyOnes() => Assert.Equal(2, Yaml.ReadAll("---\na: 1\n---\n---\nb: 2\n").Count);
 
     [Fact]
     public void Write_IsBlockStyleInOrder() =>
         Assert.Equal(
             "b: text\na:\n- 1\n- x: \"true\"\nempty: {}\nnone: []\nlines: |\n  one\n    two\n",
-            YamlJsonConverter.Write(JsonNode.Parse("""{"b":"text","a":[1,{"x":"true"}],"empty":{},"none":[],"lines":"one\n  two\n"}"""))
+            Yaml.Write(JsonNode.Parse("""{"b":"text","a":[1,{"x":"true"}],"empty":{},"none":[],"lines":"one\n  two\n"}"""))
         );
 
     [Theory]
@@ -76,7 +75,7 @@ public sealed class YamlTests
     [InlineData("0o17")]
     [InlineData("<<")]
     public void Write_TextThatLooksLikeSomethingElse_IsQuoted(string text) =>
-        Assert.Equal($"a: \"{text}\"\n", YamlJsonConverter.Write(new JsonObject { ["a"] = text }));
+        Assert.Equal($"a: \"{text}\"\n", Yaml.Write(new JsonObject { ["a"] = text }));
 
     [Fact]
     public void WriteThenRead_AnyDocument_IsUnchanged() =>
@@ -84,9 +83,9 @@ public sealed class YamlTests
             .Seeded()
             .Sample(json =>
             {
-                var written = YamlJsonConverter.Write(JsonNode.Parse(json));
+                var written = Yaml.Write(JsonNode.Parse(json));
 
-                Assert.Equal(JsonNode.Parse(json)!.ToJsonString(), YamlJsonConverter.Read(written)!.ToJsonString());
+                Assert.Equal(JsonNode.Parse(json)!.ToJsonString(), Yaml.Read(written)!.ToJsonString());
             });
 
     private static readonly Gen<string> Text = Gen.OneOf(

@@ -8,13 +8,13 @@ public sealed class UpgradeStatusFormatterTests
 {
     [Theory]
     [InlineData(
-        UpgradeTrialPhases.Running,
+        TrialPhases.Running,
         "v1.34.3 runs and emulates 1.33 until 1970-01-01 00:00Z; `cpctl upgrade commit` completes the upgrade, "
             + "`cpctl upgrade undo` returns to v1.33.4"
     )]
-    [InlineData(UpgradeTrialPhases.RollingOut, "v1.34.3 is being rolled out; `cpctl upgrade undo` returns to v1.33.4")]
-    [InlineData(UpgradeTrialPhases.Undone, "v1.34.3 was undone, back to v1.33.4")]
-    [InlineData(UpgradeTrialPhases.Committed, null)]
+    [InlineData(TrialPhases.RollingOut, "v1.34.3 is being rolled out; `cpctl upgrade undo` returns to v1.33.4")]
+    [InlineData(TrialPhases.Undone, "v1.34.3 was undone, back to v1.33.4")]
+    [InlineData(TrialPhases.Committed, null)]
     public void OfTrial_SaysWhatRunsAndWhatEndsIt(string phase, string? expected)
     {
         var trial = new UpgradeTrialStatus

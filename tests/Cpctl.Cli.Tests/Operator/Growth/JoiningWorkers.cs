@@ -51,9 +51,7 @@ internal sealed class JoiningWorkers(SimulatedOperator simulated, int count)
 
     private void Prepare()
     {
-        var spec = YamlJsonConverter.Read(
-            $"{{labels: {{{Label}: '4'}}, kubelet: {{maxPods: 200}}, machine: {{sysctls: {{vm.swappiness: '1'}}}}}}"
-        );
+        var spec = Yaml.Read($"{{labels: {{{Label}: '4'}}, kubelet: {{maxPods: 200}}, machine: {{sysctls: {{vm.swappiness: '1'}}}}}}");
         var pool = new NodePool { Metadata = { Generation = 1 }, Spec = spec.Deserialize(ApiJson.Default.NodePoolSpec)! };
         simulated.Api.Put(new("nodepools", null, GeneratedCluster.Pool, () => GeneratedCluster.Json(ResourceTypes.NodePools, pool)));
         var secret = BootstrapTokenSecret.Create(
@@ -133,7 +131,7 @@ internal sealed class JoiningWorkers(SimulatedOperator simulated, int count)
     {
         var stored = simulated.Api.Get("controlplanenodes", name);
         var (spec, status) = (stored["spec"]!, stored["status"]!);
-        var (machine, kubelet) = ((string?)spec["poolMachine"]?["id"], NodePoolKubeletOverrides.IdOf((string?)spec["poolKubelet"]));
+        var (machine, kubelet) = ((string?)spec["poolMachine"]?["id"], PoolKubelet.IdOf((string?)spec["poolKubelet"]));
         if (machine == (string?)status["machine"]?["id"] && kubelet == (string?)status["poolKubeletId"])
             return [];
 

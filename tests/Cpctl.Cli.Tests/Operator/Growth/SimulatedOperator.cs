@@ -43,7 +43,7 @@ internal sealed class SimulatedOperator : IDisposable
 
     public SimulatedOperator(int workers)
     {
-        var signers = ClusterKeySet.Create(new PkiSettings { Endpoint = GeneratedCluster.Endpoint }, _time);
+        var signers = SignerSet.Create(new PkiSettings { Endpoint = GeneratedCluster.Endpoint }, _time);
         signers.Save(_node.Paths);
         _identity = new NodeIdentity("cp1", "198.18.0.1", NodeRole.ControlPlane, signers.ClusterId, GeneratedCluster.Endpoint);
         _client = new KubernetesClient(

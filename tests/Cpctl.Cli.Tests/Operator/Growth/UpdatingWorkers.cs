@@ -53,7 +53,7 @@ internal sealed class UpdatingWorkers(SimulatedOperator simulated, int maxUnavai
 
     private void Prepare(int count)
     {
-        var spec = YamlJsonConverter.Read("{machine: {updates: {automatic: Security}}}").Deserialize(ApiJson.Default.NodePoolSpec)!;
+        var spec = Yaml.Read("{machine: {updates: {automatic: Security}}}").Deserialize(ApiJson.Default.NodePoolSpec)!;
         var pool = new NodePool { Metadata = { Generation = 1 }, Spec = spec with { MaxUnavailable = maxUnavailable } };
         simulated.Api.Put(new("nodepools", null, GeneratedCluster.Pool, () => GeneratedCluster.Json(ResourceTypes.NodePools, pool)));
         var settings = PoolMachineConfig.Of(pool, new(), new Dictionary<string, Secret>(StringComparer.Ordinal)).Configuration;

@@ -17,7 +17,7 @@ public sealed class ChangedObjectsTests
     private const string Plain = "k8s\0";
     private const string Definition = "/registry/apiextensions.k8s.io/customresourcedefinitions/widgets.example.org";
 
-    private readonly HookCase _case = new(RotationTargetNames.Encryption, ["configmaps"], ["deployments.apps", "widgets.example.org"]);
+    private readonly HookCase _case = new(RotationName.Encryption, ["configmaps"], ["deployments.apps", "widgets.example.org"]);
     private readonly StoredObjectValues _etcd = new();
     private readonly ReencryptionHooks _sut;
 

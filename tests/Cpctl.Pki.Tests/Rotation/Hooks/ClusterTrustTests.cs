@@ -17,8 +17,8 @@ public sealed class ClusterTrustTests : IDisposable
     private readonly TestNode _node = new();
     private readonly FakeKubernetes _api = new();
     private readonly FakeTimeProvider _time = new(new DateTimeOffset(2026, 1, 1, 12, 0, 0, TimeSpan.Zero));
-    private readonly KeyRotationStrategy _line = RotationStrategies.Find(RotationTargetNames.Cluster)!;
-    private readonly ClusterKeySet _published;
+    private readonly KeyRotationStrategy _line = RotationStrategies.Find(RotationName.Cluster)!;
+    private readonly SignerSet _published;
     private readonly ClusterCaRotationHooks _sut;
 
     public ClusterTrustTests()
@@ -67,7 +67,7 @@ public sealed class ClusterTrustTests : IDisposable
                         [
                             new KeyRingStatus
                             {
-                                Name = RotationTargetNames.Cluster,
+                                Name = RotationName.Cluster,
                                 Active = ring.Active,
                                 Next = ring.Next,
                             },
@@ -122,11 +122,11 @@ public sealed class ClusterTrustTests : IDisposable
     [Fact]
     public async Task Publish_ClusterInfoNamesOthers_NamesThoseOfTheSignersAndKeepsTheRest()
     {
-        var info = ClusterInfoConfigMap.Of("kubernetes", "10.0.0.1:6443", _node.Signers.Cluster.Bundle, _node.Signers.ClusterId);
+        var info = ClusterInfo.Of("kubernetes", "10.0.0.1:6443", _node.Signers.Cluster.Bundle, _node.Signers.ClusterId);
         await PutAsync(ResourceTypes.ConfigMaps, info.Deserialize(ResourceTypes.ConfigMaps.Json)!);
         await _sut.PublishAsync(Context(_published), Token);
-        var stored = await _api.TryGetAsync(ResourceTypes.ConfigMaps, ClusterInfoConfigMap.Namespace, ClusterInfoConfigMap.Name, Token);
-        Assert.Equal(_published.Cluster.Bundle, ClusterInfoConfigMap.AuthoritiesOf(stored));
+        var stored = await _api.TryGetAsync(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name, Token);
+        Assert.Equal(_published.Cluster.Bundle, ClusterInfo.AuthoritiesOf(stored));
         Assert.Equal(_node.Signers.ClusterId.ToString(), stored!.Data!["clusterId"]);
         Assert.Contains("https://10.0.0.1:6443", stored.Data["kubeconfig"], StringComparison.Ordinal);
     }
@@ -151,8 +151,8 @@ public sealed class ClusterTrustTests : IDisposable
             Status = status,
         };
 
-    private RotationContext Context(ClusterKeySet signers) =>
-        new(new ControlPlane(), new KeyRotationStatus { Id = "1", Name = RotationTargetNames.Cluster }, signers, _line.Of(signers));
+    private RotationContext Context(SignerSet signers) =>
+        new(new ControlPlane(), new KeyRotationStatus { Id = "1", Name = RotationName.Cluster }, signers, _line.Of(signers));
 
     private Task CopyAsync(string ns, string bundle) =>
         PutAsync(

@@ -16,7 +16,7 @@ internal sealed class HookCase
     {
         var ring = RotationStrategies.Find(name)!;
         var settings = new PkiSettings { Endpoint = "10.0.0.1:6443", EncryptedResources = after ?? [] };
-        Before = ClusterKeySet.Create(settings with { EncryptedResources = before ?? [] }, Time);
+        Before = SignerSet.Create(settings with { EncryptedResources = before ?? [] }, Time);
         Signers = ring.Activate(ring.Publish(Before, settings, Time));
         var controlPlane = new ControlPlane
         {
@@ -40,9 +40,9 @@ internal sealed class HookCase
 
     internal FakeKubernetes Kubernetes { get; } = new();
 
-    internal ClusterKeySet Before { get; }
+    internal SignerSet Before { get; }
 
-    internal ClusterKeySet Signers { get; }
+    internal SignerSet Signers { get; }
 
     internal RotationContext Context { get; }
 

@@ -12,7 +12,7 @@ public sealed class ReencryptionHooksTests
 {
     private const string Secrets = "/registry/secrets/";
 
-    private readonly HookCase _case = new(RotationTargetNames.Encryption);
+    private readonly HookCase _case = new(RotationName.Encryption);
     private readonly StoredObjectValues _etcd = new();
     private readonly List<string> _told = [];
     private readonly ReencryptionHooks _sut;
@@ -161,7 +161,7 @@ public sealed class ReencryptionHooksTests
         await Assert.ThrowsAsync<InvalidDataException>(RemainingAsync);
     }
 
-    private Task<IReadOnlyList<RemainingRetiredKeyUsage>> RemainingAsync() => _sut.RemainingAsync(_case.Context, HookCase.Token);
+    private Task<IReadOnlyList<RetiredKeyUse>> RemainingAsync() => _sut.RemainingAsync(_case.Context, HookCase.Token);
 
     private Task ReplaceAsync() =>
         _sut.ReplaceAsync(

@@ -10,7 +10,7 @@ namespace Cpctl.Pki.Tests.Rotation.Hooks;
 [Trait("Category", "Unit")]
 public sealed class TokenRotationHooksTests
 {
-    private readonly HookCase _case = new(RotationTargetNames.ServiceAccount);
+    private readonly HookCase _case = new(RotationName.ServiceAccount);
     private readonly TokenRotationHooks _sut;
 
     public TokenRotationHooksTests() => _sut = new TokenRotationHooks(_case.Kubernetes, _case.Time, NullLogger.Instance);
@@ -94,7 +94,7 @@ public sealed class TokenRotationHooksTests
     private static string Claims(string secret) =>
         $$"""{"iss":"kubernetes/serviceaccount","kubernetes.io/serviceaccount/namespace":"default","kubernetes.io/serviceaccount/secret.name":"{{secret}}"}""";
 
-    private Task<IReadOnlyList<RemainingRetiredKeyUsage>> RemainingAsync() => _sut.RemainingAsync(_case.Context, HookCase.Token);
+    private Task<IReadOnlyList<RetiredKeyUse>> RemainingAsync() => _sut.RemainingAsync(_case.Context, HookCase.Token);
 
     private Task ReplaceAsync() => _sut.ReplaceAsync(_case.Context, _ => Task.CompletedTask, HookCase.Token);
 

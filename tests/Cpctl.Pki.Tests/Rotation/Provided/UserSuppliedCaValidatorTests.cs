@@ -10,10 +10,7 @@ namespace Cpctl.Pki.Tests.Rotation.Provided;
 public sealed class UserSuppliedCaValidatorTests
 {
     private static readonly DateTimeOffset Now = TimeProvider.System.GetUtcNow();
-    private static readonly ClusterKeySet Signers = ClusterKeySet.Create(
-        new PkiSettings { Endpoint = "10.0.0.9:6443" },
-        TimeProvider.System
-    );
+    private static readonly SignerSet Signers = SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System);
 
     [Fact]
     public void Problems_IntermediateOfAnother_None() =>

@@ -44,7 +44,7 @@ public sealed class KmsReadinessTests
     public void Objection_OtherKeysThanThatOfEncryption_None()
     {
         var context = Rotation(new RotationStep.ActivateNextKey(), "local", "kms");
-        var other = context with { Rotation = context.Rotation with { Name = RotationTargetNames.Etcd } };
+        var other = context with { Rotation = context.Rotation with { Name = RotationName.Etcd } };
 
         Assert.Null(KmsReadiness.Objection(new RotationStep.ActivateNextKey(), other, () => Settings("kms"), Nodes));
     }
@@ -55,14 +55,14 @@ public sealed class KmsReadinessTests
 
     private static RotationContext Rotation(RotationStep next, string from, string to)
     {
-        var ring = RotationStrategies.Find(RotationTargetNames.Encryption)!;
-        var signers = ClusterKeySet.Create(Settings("local"), TimeProvider.System);
+        var ring = RotationStrategies.Find(RotationName.Encryption)!;
+        var signers = SignerSet.Create(Settings("local"), TimeProvider.System);
         signers = signers.With(new EncryptionKeys { Active = EncryptionKey.CreateNext(Settings(from), TimeProvider.System) });
         if (next is not RotationStep.NoRotationInProgress)
             signers = ring.Publish(signers, Settings(to), TimeProvider.System);
         if (next is RotationStep.RewriteDataWithActiveKey or RotationStep.DropRetiredKey)
             signers = ring.Activate(signers);
-        var rotation = new KeyRotationStatus { Id = "1", Name = RotationTargetNames.Encryption };
+        var rotation = new KeyRotationStatus { Id = "1", Name = RotationName.Encryption };
         var status = new ControlPlaneStatus { Rotation = next is RotationStep.NoRotationInProgress ? null : rotation };
         return new RotationContext(new ControlPlane { Status = status }, rotation, signers, ring.Of(signers));
     }

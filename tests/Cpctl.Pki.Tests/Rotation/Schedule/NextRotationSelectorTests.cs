@@ -16,21 +16,19 @@ public sealed class NextRotationSelectorTests
     {
         var time = new FakeTimeProvider();
         var settings = new PkiSettings { Endpoint = "10.0.0.1:6443" };
-        var signers = RotationStrategies
-            .Find(RotationTargetNames.Encryption)!
-            .Publish(ClusterKeySet.Create(settings, time), settings, time);
+        var signers = RotationStrategies.Find(RotationName.Encryption)!.Publish(SignerSet.Create(settings, time), settings, time);
 
         var rotation = new NextRotationSelector([], [], time.GetUtcNow()).Next(new ControlPlane(), signers);
 
-        Assert.Equal((RotationTargetNames.Encryption, 0), (rotation.Name, rotation.Generation));
+        Assert.Equal((RotationName.Encryption, 0), (rotation.Name, rotation.Generation));
     }
 
     [Fact]
     public void Next_AdoptedKeysHaveAnOlderOne_DropsItAndTheRequestStaysOpen()
     {
         var time = new FakeTimeProvider();
-        var made = ClusterKeySet.Create(new PkiSettings { Endpoint = "10.0.0.1:6443" }, time);
-        var signers = new ClusterKeySet
+        var made = SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.1:6443" }, time);
+        var signers = new SignerSet
         {
             ClusterId = made.ClusterId,
             Cluster = made.Cluster,
@@ -46,14 +44,14 @@ public sealed class NextRotationSelectorTests
             signers
         );
 
-        Assert.Equal((RotationTargetNames.Encryption, "resumed-0"), (rotation.Name, rotation.Id));
+        Assert.Equal((RotationName.Encryption, "resumed-0"), (rotation.Name, rotation.Id));
     }
 
     /// <summary>A KMS plugin is silent, and a node was evicted that may be stolen.</summary>
     [Theory]
-    [InlineData(null, RotationTargetNames.Cluster, RotationTargetNames.Encryption, "5")]
-    [InlineData(RotationTargetNames.Encryption, RotationTargetNames.Cluster, RotationTargetNames.Cluster, "scheduled-0")]
-    [InlineData(RotationTargetNames.Encryption, RotationTargetNames.Encryption, RotationTargetNames.Encryption, "5")]
+    [InlineData(null, RotationName.Cluster, RotationName.Encryption, "5")]
+    [InlineData(RotationName.Encryption, RotationName.Cluster, RotationName.Cluster, "scheduled-0")]
+    [InlineData(RotationName.Encryption, RotationName.Encryption, RotationName.Encryption, "5")]
     public void Next_TheRequestedOneIsHeldUp_IsAnotherThatIsDueAndTheRequestStaysOpen(
         string? heldUp,
         string due,
@@ -62,7 +60,7 @@ public sealed class NextRotationSelectorTests
     )
     {
         var time = new FakeTimeProvider();
-        var signers = ClusterKeySet.Create(new PkiSettings { Endpoint = "10.0.0.1:6443" }, time);
+        var signers = SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.1:6443" }, time);
         var annotations = new Dictionary<string, string>(StringComparer.Ordinal) { [WellKnownNames.RotateAnnotation] = "encryption/5" };
         var controlPlane = new ControlPlane { Metadata = new ObjectMeta { Annotations = annotations } };
 
@@ -73,10 +71,10 @@ public sealed class NextRotationSelectorTests
 
     [Theory]
     [InlineData(null, true)]
-    [InlineData(RotationTargetNames.Encryption, false)]
+    [InlineData(RotationName.Encryption, false)]
     public void HasWork_OnlyWhatIsHeldUpIsDue_IsFalse(string? heldUp, bool expected) =>
         Assert.Equal(
             expected,
-            new NextRotationSelector([], [RotationTargetNames.Encryption], DateTimeOffset.UnixEpoch, heldUp).HasWork(new ControlPlane())
+            new NextRotationSelector([], [RotationName.Encryption], DateTimeOffset.UnixEpoch, heldUp).HasWork(new ControlPlane())
         );
 }

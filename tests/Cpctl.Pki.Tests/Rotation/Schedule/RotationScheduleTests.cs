@@ -69,11 +69,11 @@ public sealed class RotationScheduleTests
                 };
                 string[] names =
                 [
-                    RotationTargetNames.Cluster,
-                    RotationTargetNames.Etcd,
-                    RotationTargetNames.FrontProxy,
-                    RotationTargetNames.ServiceAccount,
-                    RotationTargetNames.Encryption,
+                    RotationName.Cluster,
+                    RotationName.Etcd,
+                    RotationName.FrontProxy,
+                    RotationName.ServiceAccount,
+                    RotationName.Encryption,
                 ];
                 var rotated = new Dictionary<string, DateTimeOffset>();
                 var counts = names.ToDictionary(name => name, _ => 0);

@@ -146,7 +146,7 @@ public sealed class S3StoreTests(S3ServerFixture fixture) : IClassFixture<S3Serv
             await StoredBundles.AddAsync(store, cluster, hour, Cancellation);
 
         foreach (
-            var gone in BackupRetentionPlanner.Remove(
+            var gone in RetentionPlan.Remove(
                 await store.ListAsync(Cancellation),
                 new BackupRetention { Last = 2 },
                 TimeProvider.System.GetUtcNow().AddYears(10)

@@ -8,10 +8,7 @@ namespace Cpctl.Recovery.Tests.Destinations.S3;
 /// <summary>Creates small backup bundles, dated one hour apart.</summary>
 internal static class StoredBundles
 {
-    private static readonly ClusterKeySet Signers = ClusterKeySet.Create(
-        new PkiSettings { Endpoint = "10.0.0.9:6443" },
-        TimeProvider.System
-    );
+    private static readonly SignerSet Signers = SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System);
     private static readonly DateTimeOffset Midnight = new(2026, 11, 23, 0, 0, 0, TimeSpan.Zero);
 
     public static string NameOf(int hour) => BundleMetadata.NameOf(Midnight.AddHours(hour), "cp2", encrypted: true);

@@ -112,11 +112,11 @@ public sealed class SwapEtcdDataPhaseTests : IDisposable
         var database = Path.Combine(AppContext.BaseDirectory, "Data", "snapshot.db");
         using var source = new FileByteSource(database);
         Directory.CreateDirectory(directory);
-        RestoredDataDirectoryBuilder.Build(
+        RestoredDirBuilder.Build(
             source,
             Path.Combine(directory, "x"),
             member,
-            new RevisionBumpOptions(1),
+            new RevisionBump(1),
             (_, _) => RestoreKeyAction.Keep,
             Cancellation
         );

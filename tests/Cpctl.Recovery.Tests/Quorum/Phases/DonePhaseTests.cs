@@ -20,7 +20,7 @@ public sealed class DonePhaseTests : IDisposable
     [InlineData(true)]
     public async Task Run_AlsoAfterOneThatWasKilledThere_LeavesNothingForTheNextRecoveryToFind(bool wasKilled)
     {
-        var files = new QuorumRecoveryFiles(_node.Paths);
+        var files = new RecoveryFiles(_node.Paths);
         if (wasKilled)
             Directory.CreateDirectory(Path.Combine(files.Finished, "manifests"));
         var record = new SavedRecoverySettings("token", 1, ["cp2"], [], DateTimeOffset.UnixEpoch);

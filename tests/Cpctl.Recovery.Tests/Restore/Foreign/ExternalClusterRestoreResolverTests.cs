@@ -81,7 +81,7 @@ public sealed class ExternalClusterRestoreResolverTests : IDisposable
     [Fact]
     public void RestoredOn_NameOfAWorker_TakesThatWorkerOut()
     {
-        var facts = new ExternalClusterSnapshotContent(
+        var facts = new ForeignSnapshotContent(
             null,
             [new("cp1", true, null), new("w1", false, null), new("w2", false, null)],
             null,
@@ -93,7 +93,7 @@ public sealed class ExternalClusterRestoreResolverTests : IDisposable
         Assert.Equal(["cp1", "w1"], facts.RestoredOn("w1").ControlPlaneNodes.Select(node => node.Name));
     }
 
-    private Task<BootstrapRequestResolver.ResolvedBootstrapRequest> ResolveAsync(
+    private Task<BootstrapRequestResolver.BootstrapInput> ResolveAsync(
         string snapshot = Snapshot,
         string? name = null,
         ControlPlane? config = null

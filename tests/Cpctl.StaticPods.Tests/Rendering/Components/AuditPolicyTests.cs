@@ -11,7 +11,7 @@ public sealed class AuditPolicyTests
 {
     private static readonly JsonObject[] Rules =
     [
-        .. YamlJsonConverter.Read(AuditPolicy.Render(TestSpecs.Spec("v1.28.4")))!["rules"]!.AsArray().Select(rule => rule!.AsObject()),
+        .. Yaml.Read(AuditPolicy.Render(TestSpecs.Spec("v1.28.4")))!["rules"]!.AsArray().Select(rule => rule!.AsObject()),
     ];
 
     [Theory]

@@ -72,7 +72,5 @@ internal sealed record CelRuleCase(string Field, string Accepted, string Refused
 
     /// <summary>Builds an object whose spec contains only this field, with the given value.</summary>
     public JsonNode With(string value) =>
-        Enumerable
-            .Reverse($"spec.{Field}".Split('.'))
-            .Aggregate(YamlJsonConverter.Read(value)!, (inner, name) => new JsonObject { [name] = inner });
+        Enumerable.Reverse($"spec.{Field}".Split('.')).Aggregate(Yaml.Read(value)!, (inner, name) => new JsonObject { [name] = inner });
 }

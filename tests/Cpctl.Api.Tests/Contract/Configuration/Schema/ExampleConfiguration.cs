@@ -32,7 +32,7 @@ internal static class ExampleConfiguration
             }
             else if (property.HasDefault)
             {
-                text.Append(indent).Append(YamlJsonConverter.Write(new JsonObject { [name] = property.Default?.DeepClone() }));
+                text.Append(indent).Append(Yaml.Write(new JsonObject { [name] = property.Default?.DeepClone() }));
             }
             else
             {

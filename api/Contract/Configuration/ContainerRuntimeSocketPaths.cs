@@ -1,8 +1,0 @@
-namespace Cpctl.Api.Contract.Configuration;
-
-/// <summary>The default socket paths of container runtimes.</summary>
-public static class ContainerRuntimeSocketPaths
-{
-    public const string Containerd = "/run/containerd/containerd.sock";
-    public const string Crio = "/run/crio/crio.sock";
-}
