@@ -13,10 +13,7 @@ internal sealed class OfflineInspectHandler(CliServices services)
     public async Task<int> DataDirectoryAsync(string directory, OutputFormat format, CancellationToken cancellationToken)
     {
         var found = await InspectedDataDirectory.ReadAsync(directory, cancellationToken);
-        if (format == OutputFormat.Table)
-            OfflineInspectionFormatter.Write(services.Console.Out, found);
-        else
-            ResultWriter.Write(services.Console.Out, format, OfflineInspectionFormatter.ToJson(found));
+        services.Console.WriteResult(format, found, OfflineInspectionFormatter.Write, OfflineInspectionFormatter.ToJson);
         return Exit(found.Content.IsIntact);
     }
 
@@ -30,10 +27,7 @@ internal sealed class OfflineInspectHandler(CliServices services)
     )
     {
         var found = await InspectedBackup.ReadAsync(services.Backups, backup, identities, cancellationToken);
-        if (format == OutputFormat.Table)
-            OfflineInspectionFormatter.Write(services.Console.Out, found);
-        else
-            ResultWriter.Write(services.Console.Out, format, OfflineInspectionFormatter.ToJson(found));
+        services.Console.WriteResult(format, found, OfflineInspectionFormatter.Write, OfflineInspectionFormatter.ToJson);
         return Exit(found.IsGood);
     }
 

@@ -24,10 +24,7 @@ internal sealed class CertificateListHandler(CliServices services, ClusterTarget
         );
         if (node is not null)
             list = Only(node, list);
-        if (format == OutputFormat.Table)
-            CertificateTableWriter.Write(services.Console.Out, list);
-        else
-            ResultWriter.Write(services.Console.Out, format, list, CertificatesJson.Default.CertificateList);
+        services.Console.WriteResult(format, list, CertificateTableWriter.Write, CertificatesJson.Default.CertificateList);
         return (int)(list.NeedsAttention ? ExitCode.Failed : ExitCode.Done);
     }
 

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Bootstrap.Install;
@@ -28,10 +27,7 @@ internal sealed class DiffHandler(CliServices services, ClusterTarget kubeconfig
         var preview = await ApiErrorTranslator.ExplainAsync(() => new ManifestPreviewer(api, api, changes).ReadAsync(cancellationToken));
         if (!withFiles)
             preview = preview with { Files = [], IfReplaced = preview.IfReplaced is { } replaced ? replaced with { Files = [] } : null };
-        if (format == OutputFormat.Table)
-            Write(services.Console.Out, preview);
-        else
-            ResultWriter.Write(services.Console.Out, format, JsonSerializer.SerializeToNode(preview, UpgradeJson.Default.SpecPreview)!);
+        services.Console.WriteResult(format, preview, Write, UpgradeJson.Default.SpecPreview);
         return (int)(preview.Possible ? ExitCode.Done : ExitCode.Refused);
     }
 

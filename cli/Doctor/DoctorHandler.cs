@@ -27,10 +27,7 @@ internal sealed class DoctorHandler(CliServices services)
             ExamineOther = IsLocal ? null : new RemoteDoctorRunner(services.Time).ExamineAsync,
         };
         var report = await (IsMachineOnly ? run.RunOnMachineAsync(ignored, cancellationToken) : run.RunAsync(ignored, cancellationToken));
-        if (format == OutputFormat.Table)
-            Write(services.Console.Out, report);
-        else
-            ResultWriter.Write(services.Console.Out, format, ToJson(report));
+        services.Console.WriteResult(format, report, Write, ToJson);
         return (int)report.ExitCode;
     }
 

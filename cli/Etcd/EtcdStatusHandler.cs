@@ -14,34 +14,28 @@ internal sealed class EtcdStatusHandler(CliServices services)
     public async Task<int> StatusAsync(OutputFormat format, CancellationToken cancellationToken)
     {
         var view = await ObserveAsync(cancellationToken);
-        Write(format, view, EtcdMembersFormatter.WriteStatus, () => EtcdMembersFormatter.ToJson(view));
+        services.Console.WriteResult(format, view, EtcdMembersFormatter.WriteStatus, EtcdMembersFormatter.ToJson);
         return (int)(view is { IsLinearizable: true, EveryVoterIsHealthy: true, Alarms.Count: 0 } ? ExitCode.Done : ExitCode.Failed);
     }
 
     public async Task ListAsync(OutputFormat format, CancellationToken cancellationToken)
     {
         var view = await ObserveAsync(cancellationToken);
-        Write(format, view, EtcdMembersFormatter.WriteMembers, () => EtcdMembersFormatter.ToJson(view));
+        services.Console.WriteResult(format, view, EtcdMembersFormatter.WriteMembers, EtcdMembersFormatter.ToJson);
     }
 
     public async Task AlarmsAsync(OutputFormat format, CancellationToken cancellationToken)
     {
         using var etcd = NodeEtcdAccess.Open(services);
         var view = await etcd.ObserveQuorumAsync(cancellationToken);
-        Write(format, view, EtcdMembersFormatter.WriteAlarms, () => new JsonObject { ["items"] = EtcdMembersFormatter.AlarmsToJson(view) });
+        services.Console.WriteResult(format, view, EtcdMembersFormatter.WriteAlarms, AlarmsToJson);
     }
+
+    private static JsonObject AlarmsToJson(ClusterView view) => new() { ["items"] = EtcdMembersFormatter.AlarmsToJson(view) };
 
     private async Task<ClusterView> ObserveAsync(CancellationToken cancellationToken)
     {
         using var etcd = NodeEtcdAccess.Open(services);
         return await etcd.ObserveAsync(cancellationToken);
-    }
-
-    private void Write(OutputFormat format, ClusterView view, Action<TerminalWriter, ClusterView> table, Func<JsonObject> json)
-    {
-        if (format == OutputFormat.Table)
-            table(services.Console.Out, view);
-        else
-            ResultWriter.Write(services.Console.Out, format, json());
     }
 }

@@ -2,7 +2,6 @@ using Cpctl.Cli.Backup;
 using Cpctl.Cli.Help;
 using Cpctl.Cli.Options;
 using Cpctl.Cli.Services;
-using Cpctl.Cli.Terminal;
 using Cpctl.Recovery.Inspection;
 
 namespace Cpctl.Cli.Etcd;
@@ -35,10 +34,7 @@ internal static class EtcdUsageCommand
                 var usage = parsed.GetValue(file) is { } backup
                     ? await EtcdUsageReader.OfBackupAsync(services.Backups, backup, parsed.GetValue(identity) ?? [], cancellationToken)
                     : await EtcdUsageReader.OfClusterAsync(services, cancellationToken);
-                if (output.Of(parsed) == OutputFormat.Table)
-                    EtcdUsageFormatter.Write(services.Console.Out, usage);
-                else
-                    ResultWriter.Write(services.Console.Out, output.Of(parsed), usage, EtcdUsageJson.Default.EtcdUsage);
+                services.Console.WriteResult(output.Of(parsed), usage, EtcdUsageFormatter.Write, EtcdUsageJson.Default.EtcdUsage);
             }
         );
         return command;

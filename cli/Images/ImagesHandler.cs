@@ -17,10 +17,7 @@ internal sealed class ImagesHandler(CliServices services, bool dryRun = false)
     {
         using var cri = Runtime();
         var images = await NeededAsync(selection, cri, cancellationToken);
-        if (format == OutputFormat.Table)
-            ImageListFormatter.Write(services.Console.Out, images);
-        else
-            ResultWriter.Write(services.Console.Out, format, ImageListFormatter.ToJson(images));
+        services.Console.WriteResult(format, images, ImageListFormatter.Write, ImageListFormatter.ToJson);
     }
 
     public async Task PullAsync(ImageSelection selection, string? credentials, CancellationToken cancellationToken)

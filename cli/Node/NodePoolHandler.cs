@@ -25,9 +25,6 @@ internal sealed class NodePoolHandler(CliServices services, ClusterTarget kubeco
     {
         using var api = ClusterConnection.Open(services, kubeconfig);
         var description = await NodeDescription.ReadAsync(api, name, cancellationToken);
-        if (format == OutputFormat.Table)
-            NodeDescriptionFormatter.Write(services.Console.Out, description);
-        else
-            ResultWriter.Write(services.Console.Out, format, NodeDescriptionFormatter.ToJson(description));
+        services.Console.WriteResult(format, description, NodeDescriptionFormatter.Write, NodeDescriptionFormatter.ToJson);
     }
 }

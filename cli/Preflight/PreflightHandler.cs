@@ -44,10 +44,7 @@ internal sealed class PreflightHandler(CliServices services)
             }
         }
 
-        if (format == OutputFormat.Table)
-            PreflightReportFormatter.Write(services.Console.Out, report);
-        else
-            ResultWriter.Write(services.Console.Out, format, PreflightReportFormatter.ToJson(report));
+        services.Console.WriteResult(format, report, PreflightReportFormatter.Write, PreflightReportFormatter.ToJson);
         return (int)report.Code;
     }
 

@@ -33,10 +33,7 @@ internal sealed class StatusHandler(CliServices services, ClusterTarget kubeconf
                 Problems = [await WriterAsync(cancellationToken), .. report.Problems],
             };
         }
-        if (format == OutputFormat.Table)
-            StatusReportWriter.Write(services.Console.Out, report);
-        else
-            ResultWriter.Write(services.Console.Out, format, report, StatusJson.Default.StatusReport);
+        services.Console.WriteResult(format, report, StatusReportWriter.Write, StatusJson.Default.StatusReport);
         return (int)(report.Health == ClusterHealthState.Healthy ? ExitCode.Done : ExitCode.Failed);
     }
 

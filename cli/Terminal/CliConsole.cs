@@ -1,3 +1,7 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using System.Text.Json.Serialization.Metadata;
+
 namespace Cpctl.Cli.Terminal;
 
 /// <summary>
@@ -42,6 +46,18 @@ internal sealed record CliConsole(
                 : (Console.WindowWidth, Console.WindowHeight) is (> 0, > 0) size ? size
                 : UsualWindow,
         };
+
+    /// <summary>Writes a result to stdout: with <paramref name="table"/> for people, or else as JSON or YAML.</summary>
+    public void WriteResult<T>(OutputFormat format, T result, Action<TerminalWriter, T> table, Func<T, JsonNode> json)
+    {
+        if (format == OutputFormat.Table)
+            table(Out, result);
+        else
+            ResultWriter.Write(Out, format, json(result));
+    }
+
+    public void WriteResult<T>(OutputFormat format, T result, Action<TerminalWriter, T> table, JsonTypeInfo<T> type) =>
+        WriteResult(format, result, table, value => JsonSerializer.SerializeToNode(value, type)!);
 
     // Whether the terminal can move its cursor. A "dumb" terminal can't, and gets plain lines.
     private static bool IsCapable() => Environment.GetEnvironmentVariable("TERM") is { Length: > 0 } term && term != "dumb";
