@@ -45,12 +45,8 @@ internal static class BackupScheduleCommands
     {
         var command = new CommandWithLongHelp(name, description, details);
         var dryRun = command.AddOption(CommonOptions.DryRun("Show what would change and where backups are written. Changes nothing."));
-        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
-        command.SetAction(
-            (parsed, cancellationToken) =>
-                ClusterConnection.UseAsync(services, kubeconfig.Of(parsed), api =>
-                    new BackupPauseHandler(api, services.Console).SetAsync(paused, parsed.GetValue(dryRun), cancellationToken)
-                )
+        command.SetApiAction(services, (parsed, api, cancellationToken) =>
+            new BackupPauseHandler(api, services.Console).SetAsync(paused, parsed.GetValue(dryRun), cancellationToken)
         );
         return command;
     }

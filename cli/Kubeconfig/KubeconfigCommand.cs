@@ -93,12 +93,8 @@ internal static class KubeconfigCommand
             """
         );
         var output = command.AddOption(CommonOptions.Output());
-        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
-        command.SetAction(
-            (parsed, cancellationToken) =>
-                ClusterConnection.UseAsync(services, kubeconfig.Of(parsed), api =>
-                    new KubeconfigListHandler(api, services.Console, services.Time).RunAsync(output.Of(parsed), cancellationToken)
-                )
+        command.SetApiAction(services, (parsed, api, cancellationToken) =>
+            new KubeconfigListHandler(api, services.Console, services.Time).RunAsync(output.Of(parsed), cancellationToken)
         );
         return command;
     }
@@ -121,16 +117,12 @@ internal static class KubeconfigCommand
         );
         var name = command.AddArgument<string>("name", "Name of the user.");
         var dryRun = command.AddOption(CommonOptions.DryRun("Show what would be removed. Changes nothing."));
-        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
-        command.SetAction(
-            (parsed, cancellationToken) =>
-                ClusterConnection.UseAsync(services, kubeconfig.Of(parsed), api =>
-                    new KubeconfigRevokeHandler(api, services.Console, services.Time).RunAsync(
-                        parsed.GetRequiredValue(name),
-                        parsed.GetValue(dryRun),
-                        cancellationToken
-                    )
-                )
+        command.SetApiAction(services, (parsed, api, cancellationToken) =>
+            new KubeconfigRevokeHandler(api, services.Console, services.Time).RunAsync(
+                parsed.GetRequiredValue(name),
+                parsed.GetValue(dryRun),
+                cancellationToken
+            )
         );
         return command;
     }

@@ -1,4 +1,6 @@
 using System.CommandLine;
+using Cpctl.Cli.Services;
+using Cpctl.KubeClient;
 
 namespace Cpctl.Cli.Options;
 
@@ -45,4 +47,18 @@ internal static class CommandOptionExtensions
 
     public static Argument<T> AddOptionalArgument<T>(this Command command, string name, string description) =>
         command.AddArgument(new Argument<T>(name) { Description = description, Arity = ArgumentArity.ZeroOrOne });
+
+    /// <summary>Adds --kubeconfig, and an action that gets a client for that cluster. API errors are explained to the user.</summary>
+    public static void SetApiAction(
+        this Command command,
+        CliServices services,
+        Func<ParseResult, KubernetesClient, CancellationToken, Task<int>> action
+    )
+    {
+        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
+        command.SetAction(
+            (parsed, cancellationToken) =>
+                ClusterConnection.UseAsync(services, kubeconfig.Of(parsed), api => action(parsed, api, cancellationToken))
+        );
+    }
 }

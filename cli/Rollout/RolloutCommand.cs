@@ -52,12 +52,8 @@ internal static class RolloutCommand
     {
         var command = new Command("history", "List the stored revisions with their changes and the nodes on which they run or failed.");
         var output = command.AddOption(CommonOptions.Output());
-        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
-        command.SetAction(
-            (parsed, cancellationToken) =>
-                ClusterConnection.UseAsync(services, kubeconfig.Of(parsed), api =>
-                    new RolloutHistoryHandler(api, services.Console).ShowAsync(output.Of(parsed), cancellationToken)
-                )
+        command.SetApiAction(services, (parsed, api, cancellationToken) =>
+            new RolloutHistoryHandler(api, services.Console).ShowAsync(output.Of(parsed), cancellationToken)
         );
         return command;
     }
@@ -79,17 +75,13 @@ internal static class RolloutCommand
         var from = command.AddArgument<long>("from", "Number of a revision.");
         var to = command.AddOptionalArgument<long?>("to", "Number of the revision to compare with. [default: the latest]");
         var output = command.AddOption(CommonOptions.Output());
-        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
-        command.SetAction(
-            (parsed, cancellationToken) =>
-                ClusterConnection.UseAsync(services, kubeconfig.Of(parsed), api =>
-                    new RolloutHistoryHandler(api, services.Console).DiffAsync(
-                        parsed.GetRequiredValue(from),
-                        parsed.GetValue(to),
-                        output.Of(parsed),
-                        cancellationToken
-                    )
-                )
+        command.SetApiAction(services, (parsed, api, cancellationToken) =>
+            new RolloutHistoryHandler(api, services.Console).DiffAsync(
+                parsed.GetRequiredValue(from),
+                parsed.GetValue(to),
+                output.Of(parsed),
+                cancellationToken
+            )
         );
         return command;
     }
@@ -98,12 +90,8 @@ internal static class RolloutCommand
     {
         var command = new Command(name, description);
         var dryRun = command.AddOption(CommonOptions.DryRun("Show what would change. Changes nothing."));
-        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
-        command.SetAction(
-            (parsed, cancellationToken) =>
-                ClusterConnection.UseAsync(services, kubeconfig.Of(parsed), api =>
-                    Change(services, api).PauseAsync(paused, parsed.GetValue(dryRun), cancellationToken)
-                )
+        command.SetApiAction(services, (parsed, api, cancellationToken) =>
+            Change(services, api).PauseAsync(paused, parsed.GetValue(dryRun), cancellationToken)
         );
         return command;
     }
@@ -119,12 +107,8 @@ internal static class RolloutCommand
             """
         );
         var dryRun = command.AddOption(CommonOptions.DryRun("Show which nodes would retry which revision. Changes nothing."));
-        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
-        command.SetAction(
-            (parsed, cancellationToken) =>
-                ClusterConnection.UseAsync(services, kubeconfig.Of(parsed), api =>
-                    Change(services, api).RetryAsync(parsed.GetValue(dryRun), cancellationToken)
-                )
+        command.SetApiAction(services, (parsed, api, cancellationToken) =>
+            Change(services, api).RetryAsync(parsed.GetValue(dryRun), cancellationToken)
         );
         return command;
     }

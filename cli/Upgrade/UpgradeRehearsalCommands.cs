@@ -39,12 +39,8 @@ internal static class UpgradeRehearsalCommands
             "The approval overrules a rehearsal that found harm or could not be done. It applies to one version with its present settings."
         );
         var dryRun = command.AddOption(CommonOptions.DryRun("Show which upgrade would be approved. Changes nothing."));
-        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
-        command.SetAction(
-            (parsed, cancellationToken) =>
-                ClusterConnection.UseAsync(services, kubeconfig.Of(parsed), api =>
-                    UpgradeApproveHandler.RunAsync(api, services.Console.Out, parsed.GetValue(dryRun), cancellationToken)
-                )
+        command.SetApiAction(services, (parsed, api, cancellationToken) =>
+            UpgradeApproveHandler.RunAsync(api, services.Console.Out, parsed.GetValue(dryRun), cancellationToken)
         );
         return command;
     }

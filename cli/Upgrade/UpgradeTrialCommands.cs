@@ -32,17 +32,13 @@ internal static class UpgradeTrialCommands
         var command = new CommandWithLongHelp(action, description, help);
         var noWait = command.AddOption(CommonOptions.NoWait());
         var dryRun = command.AddOption(CommonOptions.DryRun("Show what the cluster would run. Changes nothing."));
-        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
-        command.SetAction(
-            (parsed, cancellationToken) =>
-                ClusterConnection.UseAsync(services, kubeconfig.Of(parsed), api =>
-                    new UpgradeCommitUndoHandler(api, services.Console, services.Time).RunAsync(
-                        action,
-                        parsed.GetValue(dryRun),
-                        !parsed.GetValue(noWait),
-                        cancellationToken
-                    )
-                )
+        command.SetApiAction(services, (parsed, api, cancellationToken) =>
+            new UpgradeCommitUndoHandler(api, services.Console, services.Time).RunAsync(
+                action,
+                parsed.GetValue(dryRun),
+                !parsed.GetValue(noWait),
+                cancellationToken
+            )
         );
         return command;
     }
