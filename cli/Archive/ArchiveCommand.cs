@@ -53,26 +53,17 @@ internal static class ArchiveCommand
               cpctl archive prune --last 1 --older-than 168h
             """
         );
-        var last = command.AddOption(
-            new Option<int>("--last")
-            {
-                Description = "Number of newest entries of each kind to keep, whatever their age.",
-                HelpName = "N",
-                DefaultValueFactory = _ => 3,
-            }
-        );
+        var last = command.AddValue("--last", "N", "Number of newest entries of each kind to keep, whatever their age.", 3);
         last.Validators.Add(result =>
         {
             if (result.GetValueOrDefault<int>() < 1)
                 result.AddError("--last must be 1 or more: the newest entry of each kind is always kept.");
         });
-        var age = command.AddOption(
-            new Option<string>("--older-than")
-            {
-                Description = "Keep entries that are younger than this, unless the total size is exceeded.",
-                HelpName = "DURATION",
-                DefaultValueFactory = _ => "720h",
-            }
+        var age = command.AddValue(
+            "--older-than",
+            "DURATION",
+            "Keep entries that are younger than this, unless the total size is exceeded.",
+            "720h"
         );
         age.Validators.Add(result =>
         {

@@ -75,14 +75,7 @@ internal static class CertsCommand
             "File to write the kubeconfig to, with mode 0600. [default: standard output]",
             "-o"
         );
-        var validFor = command.AddOption(
-            new Option<string>("--ttl")
-            {
-                Description = "Lifetime of the certificate, at most 24h.",
-                HelpName = "DURATION",
-                DefaultValueFactory = _ => "1h",
-            }
-        );
+        var validFor = command.AddValue("--ttl", "DURATION", "Lifetime of the certificate, at most 24h.", "1h");
         var server = command.AddText("--server", "URL", "API server URL in the kubeconfig. [default: the cluster's endpoint]");
         var dryRun = command.AddOption(CommonOptions.DryRun("Check that this node's CA can sign. Issues and records nothing."));
         command.SetAction(

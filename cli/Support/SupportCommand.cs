@@ -33,14 +33,7 @@ internal static class SupportCommand
             "-o"
         );
         var thisNode = command.AddFlag("--this-node", "Collect from this node only; contact neither the API server nor other nodes.");
-        var megabytes = command.AddOption(
-            new Option<int>("--log-megabytes")
-            {
-                Description = "Maximum size taken from the end of each log file, in megabytes.",
-                HelpName = "N",
-                DefaultValueFactory = _ => 4,
-            }
-        );
+        var megabytes = command.AddValue("--log-megabytes", "N", "Maximum size taken from the end of each log file, in megabytes.", 4);
         megabytes.Validators.Add(result =>
         {
             if (result.GetValueOrDefault<int>() is < 1 or > 1024)
