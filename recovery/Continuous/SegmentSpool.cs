@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Cpctl.NodeLocal;
+using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Segments;
 
 namespace Cpctl.Recovery.Continuous;
@@ -47,14 +48,7 @@ internal sealed class SegmentSpool(string directory, long limit, Action<string> 
 
     public void Add(Segment segment)
     {
-        var options = new FileStreamOptions
-        {
-            Mode = FileMode.Create,
-            Access = FileAccess.Write,
-            UnixCreateMode = FileModes.Secret,
-            BufferSize = 0,
-        };
-        using (var file = new FileStream(At(segment.Name), options))
+        using (var file = SecretFile.Create(At(segment.Name), FileMode.Create))
             file.Write(segment.Content);
         Enqueue(segment);
     }

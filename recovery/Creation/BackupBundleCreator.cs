@@ -111,16 +111,7 @@ internal sealed class BackupBundleCreator(NodePaths paths, TimeProvider time, st
     )
     {
         var staged = Path.Combine(paths.BackupDirectory, "bundle.tar");
-        await using var archive = new FileStream(
-            staged,
-            new FileStreamOptions
-            {
-                Mode = FileMode.CreateNew,
-                Access = FileAccess.Write,
-                UnixCreateMode = FileModes.Secret,
-                BufferSize = 0,
-            }
-        );
+        await using var archive = SecretFile.Create(staged);
         await using var early = new WritebackStream(archive);
         var known = await ReceiveAsync(request, new BundleWriter([], []), early, cancellationToken);
         await using var output = Watched(file, file.Name, request);

@@ -8,6 +8,7 @@ using Cpctl.Etcd.Launch;
 using Cpctl.Etcd.Usage;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Host;
+using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Creation;
 using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.Reading;
@@ -113,14 +114,7 @@ public static class EtcdUsageReader
         {
             // The copy contains every Secret. Unlink it right after creating it, so that nothing is left even if this process is killed.
             var path = Path.Combine(directory, $"cpctl-usage-{Guid.NewGuid():N}");
-            var options = new FileStreamOptions
-            {
-                Mode = FileMode.CreateNew,
-                Access = FileAccess.Write,
-                UnixCreateMode = FileModes.Secret,
-                BufferSize = 0,
-            };
-            await using var copy = new FileStream(path, options);
+            await using var copy = SecretFile.Create(path);
             File.Delete(path);
             await EtcdErrorTranslator.ExplainAsync(() => member.SnapshotAsync(copy, cancellationToken));
             using var snapshot = new FileByteSource($"/proc/self/fd/{copy.SafeFileHandle.DangerousGetHandle()}");

@@ -2,7 +2,6 @@ using System.Globalization;
 using System.IO.Compression;
 using Cpctl.Api.Contract;
 using Cpctl.Bootstrap.Install;
-using Cpctl.NodeLocal;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Destinations;
 using ZstdSharp;
@@ -92,16 +91,7 @@ internal sealed class SeekableBackupCopy(BackupOpenDependencies access, Director
 
     private async Task CopyAsync(Stream source, string target, string name, CancellationToken cancellationToken)
     {
-        await using var copy = new FileStream(
-            target,
-            new FileStreamOptions
-            {
-                Mode = FileMode.CreateNew,
-                Access = FileAccess.Write,
-                UnixCreateMode = FileModes.Secret,
-                BufferSize = 0,
-            }
-        );
+        await using var copy = SecretFile.Create(target);
         var buffer = new byte[Chunk];
         for (int read; (read = await source.ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false, cancellationToken)) > 0; )
         {
