@@ -41,9 +41,6 @@ internal sealed class SwapEtcdDataPhase(RecoveryContext recovery, long epoch) : 
         }
 
         progress.Report("recording the identity of the new data");
-        if (Directory.Exists(recovery.Files.Building))
-            Directory.Delete(recovery.Files.Building);
         new NewEtcdIdentityWriter(recovery).Write(Name, epoch);
-        AtomicFile.Write(recovery.Files.Rebuilt, "", FileModes.Secret);
     }
 }

@@ -45,10 +45,7 @@ internal sealed class ReplaceEtcdDataPhase(RecoveryContext recovery, long knownE
             Directory.Move(Path.Combine(recovery.Files.Building, "member"), Path.Combine(directory, "member"));
         }
 
-        if (Directory.Exists(recovery.Files.Building))
-            Directory.Delete(recovery.Files.Building);
         new NewEtcdIdentityWriter(recovery).Write(Name, epoch);
-        AtomicFile.Write(recovery.Files.Rebuilt, "", FileModes.Secret);
     }
 
     private void Build(FileByteSource database, long epoch, long above, CancellationToken cancellationToken)
