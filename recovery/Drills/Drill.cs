@@ -211,7 +211,7 @@ internal sealed class Drill(
         DirectoryCreator.Ensure(_files.Directory, FileModes.SecretDirectory);
         try
         {
-            if (DrillDiskSpaceChecker.Missing(size, 0, new DriveInfo(_files.Directory).AvailableFreeSpace) is { } missing)
+            if (DrillDiskSpaceChecker.Missing(size, new DriveInfo(_files.Directory).AvailableFreeSpace) is { } missing)
             {
                 throw new CpctlException(
                     ExitCode.Refused,

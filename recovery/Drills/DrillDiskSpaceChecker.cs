@@ -9,13 +9,12 @@ internal static class DrillDiskSpaceChecker
     /// <summary>Room for etcd's two preallocated 64 MB WAL files and the API server's writes.</summary>
     private const long Logs = 160_000_000;
 
-    /// <param name="snapshot">Size of the snapshot in the bundle.</param>
-    /// <param name="fetched">Size of a bundle that has to be fetched first; 0 for none.</param>
+    /// <param name="snapshot">Size of the snapshot, plus that of a bundle that has to be fetched first.</param>
     /// <param name="free">The free space, in bytes.</param>
     /// <returns>A description of the shortfall; null if there is enough space.</returns>
-    public static string? Missing(long snapshot, long fetched, long free)
+    public static string? Missing(long snapshot, long free)
     {
-        var needed = snapshot + fetched + Logs + FileSystemSpace.ReserveForEtcd;
+        var needed = snapshot + Logs + FileSystemSpace.ReserveForEtcd;
         return free >= needed
             ? null
             : string.Create(

@@ -17,11 +17,11 @@ public sealed class DrillDecisionsTests
     public void Ports_AllButTwoAreTaken_None() => Assert.Null(DrillPorts.Choose(port => port is 22400 or 22478));
 
     [Theory]
-    [InlineData(100_000_000, 0, 760_000_000, null)]
-    [InlineData(100_000_000, 0, 759_999_999, "760 MB are free, and 760 MB are needed, of which 500 MB stay free")]
-    [InlineData(100_000_000, 100_000_000, 800_000_000, "800 MB are free, and 860 MB are needed, of which 500 MB stay free")]
-    public void Room_Free_EnoughForTheDataAndForEverybodyElse(long snapshot, long fetched, long free, string? missing) =>
-        Assert.Equal(missing, DrillDiskSpaceChecker.Missing(snapshot, fetched, free));
+    [InlineData(100_000_000, 760_000_000, null)]
+    [InlineData(100_000_000, 759_999_999, "760 MB are free, and 760 MB are needed, of which 500 MB stay free")]
+    [InlineData(200_000_000, 800_000_000, "800 MB are free, and 860 MB are needed, of which 500 MB stay free")]
+    public void Room_Free_EnoughForTheDataAndForEverybodyElse(long snapshot, long free, string? missing) =>
+        Assert.Equal(missing, DrillDiskSpaceChecker.Missing(snapshot, free));
 
     [Theory]
     [InlineData(
