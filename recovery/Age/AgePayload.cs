@@ -27,7 +27,6 @@ internal sealed class AgePayload : ChunkReader, IDisposable
         Length = size - ((_last + 1) * AgeChunkCipher.TagSize);
     }
 
-    /// <param name="identities">The keys to try.</param>
     /// <exception cref="AgeException">The file can't be decrypted. Truncation is detected here, before any read.</exception>
     public static AgePayload Open(IByteSource file, IReadOnlyCollection<IAgeIdentity> identities) =>
         Open(file, stanzas => AgeHeader.Unwrap(stanzas, identities));

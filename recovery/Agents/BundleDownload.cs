@@ -9,7 +9,6 @@ namespace Cpctl.Recovery.Agents;
 /// <summary>Downloads one bundle and its metadata file from another node, and verifies it against the SHA-256 in the EtcdBackup.</summary>
 internal sealed class BundleDownload(ReadFromNode readFromNode, NodePaths paths, Func<string, FileSystemSpace> spaceOf, TimeProvider time)
 {
-    /// <summary>The idle timeout of a transfer from the other node.</summary>
     private static readonly TimeSpan IdleLimit = TimeSpan.FromSeconds(30);
 
     /// <exception cref="IOException">The transfer failed, or the bundle does not fit. Nothing was stored.</exception>

@@ -21,7 +21,6 @@ internal sealed class DrillPods(NodePaths paths, DrillFiles files, ICri cri, Tim
 
     /// <param name="what">The component's name in messages, such as "etcd".</param>
     /// <param name="podName">The pod that is waited for. The wait fails as soon as its container exits.</param>
-    /// <param name="limit">When to give up.</param>
     /// <param name="check">Returns null when the condition holds, otherwise what is missing.</param>
     /// <exception cref="CpctlException">Exit code 1: the container has exited, or the wait timed out.</exception>
     public async Task UntilAsync(

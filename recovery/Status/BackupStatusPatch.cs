@@ -85,7 +85,6 @@ internal static class BackupStatusPatch
             ["completedAt"] = Rfc3339.Seconds(now),
         };
 
-    /// <param name="backup">The name of the EtcdBackup.</param>
     /// <param name="status">The fields to change.</param>
     /// <param name="seen">
     /// The expected resource version; the patch fails with Conflict if the object has changed. Null for any version.

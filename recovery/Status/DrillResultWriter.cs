@@ -12,7 +12,6 @@ internal static class DrillResultWriter
     /// Records a test restore's result in the EtcdBackup that has the backup file's SHA-256. Status, conditions and metrics derive from
     /// that object.
     /// </summary>
-    /// <param name="file">The backup file.</param>
     /// <param name="node">The node that ran the test restore.</param>
     /// <param name="passed">Whether the restored data matches what the backup records.</param>
     /// <param name="message">What was compared, or what went wrong.</param>

@@ -7,7 +7,6 @@ namespace Cpctl.Recovery.Destinations.S3;
 /// <param name="PathStyle">True puts the bucket's name into the URL's path, false into its host name.</param>
 internal sealed record S3Location(Uri Endpoint, string Bucket, string Prefix, string Region, bool PathStyle)
 {
-    /// <summary>The common prefix of all object keys in this folder.</summary>
     internal string KeyPrefix => Prefix.Length == 0 ? "" : $"{Prefix}/";
 
     /// <summary>Formats the location as an s3:// URL.</summary>

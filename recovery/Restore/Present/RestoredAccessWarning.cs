@@ -52,7 +52,6 @@ internal static class RestoredAccessWarning
     }
 
     /// <summary>Lists the differences between the backup and the running cluster that the restore undoes.</summary>
-    /// <param name="restored">The spec after the restore.</param>
     /// <param name="stays">Whether an etcd key is kept from the running cluster instead of restored.</param>
     public static string Of(SecurityObjectHashes backup, SecurityObjectHashes present, JsonObject restored, Func<string, bool> stays)
     {
