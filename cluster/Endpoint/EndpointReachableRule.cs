@@ -5,7 +5,10 @@ using Cpctl.StaticPods.NodeObjects;
 
 namespace Cpctl.Cluster.Endpoint;
 
-/// <summary>Decides whether nodes reach the API at the current endpoint, on which users and joining nodes depend.</summary>
+/// <summary>
+/// Decides whether nodes reach the API at the current endpoint, on which users and joining nodes depend. An unreachable endpoint does not
+/// degrade the control plane: nodes reach the API through their own loopback proxies, so upgrades and rotations can continue.
+/// </summary>
 /// <param name="listNodes">Lists all nodes, including workers.</param>
 public sealed class EndpointReachableRule(Func<IReadOnlyList<ControlPlaneNode>> listNodes) : IConditionRule
 {
@@ -32,10 +35,4 @@ public sealed class EndpointReachableRule(Func<IReadOnlyList<ControlPlaneNode>> 
         var isPartial = tried.Exists(node => ApiReachabilityReports.Of(node, endpoint)!.Problem is null);
         return ConditionResult.False(type, isPartial ? ConditionReasons.PartlyUnreachable : ConditionReasons.Unreachable, failures);
     }
-
-    /// <summary>
-    /// Returns no problems, because an unreachable cluster endpoint does not degrade the control plane. Nodes reach the API through their
-    /// own loopback proxies, so upgrades and rotations can continue.
-    /// </summary>
-    public IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now) => [];
 }

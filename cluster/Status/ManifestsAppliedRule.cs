@@ -5,7 +5,7 @@ using Cpctl.Cluster.Manifests;
 
 namespace Cpctl.Cluster.Status;
 
-/// <summary>Decides the ManifestsApplied condition, which is absent if there are no manifests.</summary>
+/// <summary>Decides the ManifestsApplied condition, which is absent without manifests and never degrades the control plane.</summary>
 /// <param name="lastReport">Returns the result of the last reconciliation of manifests; null before this operator's first.</param>
 public sealed class ManifestsAppliedRule(Func<ManifestReconcileResult?> lastReport) : IConditionRule
 {
@@ -56,9 +56,6 @@ public sealed class ManifestsAppliedRule(Func<ManifestReconcileResult?> lastRepo
             _ => ConditionResult.True(ConditionTypes.ManifestsApplied, ConditionReasons.ObjectsKept, applied + kept),
         };
     }
-
-    /// <summary>Returns no problems, because manifests never degrade the control plane.</summary>
-    public IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now) => [];
 
     /// <summary>
     /// One notice for each manifest set that was removed from the spec but whose objects are kept. A newly elected operator keeps its

@@ -9,7 +9,7 @@ namespace Cpctl.Cluster.Status;
 
 /// <summary>
 /// Decides whether node pools need a user's attention; the condition is absent if there are no pools. Each pool's own status reports its
-/// progress.
+/// progress. Node pools never degrade the control plane.
 /// </summary>
 /// <param name="listPools">Lists all pools; null until the cache has synced.</param>
 public sealed class NodePoolsConditionRule(Func<IReadOnlyList<NodePool>?> listPools, Func<IReadOnlyList<ControlPlaneNode>> listNodes)
@@ -85,7 +85,4 @@ public sealed class NodePoolsConditionRule(Func<IReadOnlyList<NodePool>?> listPo
     private static bool HasFailedKubelet(ControlPlaneNode node) =>
         node is { Spec: { Pool: null, PoolKubelet: not null }, Status.Phase: AgentPhases.Failed or AgentPhases.FallingBack }
         && PoolKubelet.IsPending(node);
-
-    /// <summary>Returns no problems, because node pools never degrade the control plane.</summary>
-    public IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now) => [];
 }

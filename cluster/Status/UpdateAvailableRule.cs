@@ -3,7 +3,10 @@ using Cpctl.Api.Contract.Status;
 
 namespace Cpctl.Cluster.Status;
 
-/// <summary>Decides the UpdateAvailable condition, which is absent without spec.updates.</summary>
+/// <summary>
+/// Decides the UpdateAvailable condition, which is absent without spec.updates. An available update never degrades the control plane, and
+/// alerts report vulnerabilities.
+/// </summary>
 public sealed class UpdateAvailableRule : IConditionRule
 {
     private const string Type = ConditionTypes.UpdateAvailable;
@@ -33,9 +36,6 @@ public sealed class UpdateAvailableRule : IConditionRule
                         + $"{(updates.Automatic == AutomaticUpdates.Minor ? "" : "patch ")}release than the versions that run"
                 ),
             };
-
-    /// <summary>Returns no problems: an available update never degrades the control plane, and alerts report vulnerabilities.</summary>
-    public IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now) => [];
 
     private static string Fixes(AvailableRelease release) =>
         release.SecurityFixes.Count == 0 ? "" : $"; it corrects {string.Join(", ", release.SecurityFixes)}";

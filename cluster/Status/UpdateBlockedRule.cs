@@ -3,7 +3,7 @@ using Cpctl.Api.Contract.Status;
 
 namespace Cpctl.Cluster.Status;
 
-/// <summary>Decides the UpdateBlocked condition, which is absent without spec.updates.</summary>
+/// <summary>Decides the UpdateBlocked condition, which is absent without spec.updates and never degrades the control plane.</summary>
 public sealed class UpdateBlockedRule : IConditionRule
 {
     private const string Type = ConditionTypes.UpdateBlocked;
@@ -18,7 +18,4 @@ public sealed class UpdateBlockedRule : IConditionRule
                 ? "nothing prevents updates"
                 : $"spec.updates.automatic is {updates.Automatic}: you install releases by changing the versions of the spec"
         );
-
-    /// <summary>Returns no problems, because a blocked update never degrades the control plane.</summary>
-    public IEnumerable<(string Reason, string Message)> Problems(ControlPlane controlPlane, DateTimeOffset now) => [];
 }
