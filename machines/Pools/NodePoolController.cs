@@ -5,6 +5,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.KubeClient;
 using Cpctl.KubeClient.Runtime;
 using Cpctl.Machines.Configuration;
+using Cpctl.StaticPods.Caches;
 using Cpctl.StaticPods.NodeObjects;
 using Cpctl.StaticPods.Rollouts;
 using Microsoft.Extensions.Logging;
@@ -118,7 +119,7 @@ public sealed partial class NodePoolController : ControlPlaneControllerBase
             // The cache may lag behind this controller's own writes, so decide again from current objects before acting.
             nodes = await _nodes.TryCatchUpAsync(cancellationToken)
                 ? _nodes.List()
-                : [.. (await _client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken)).Select(WithOwnClock)];
+                : await NodeClocks.ListNodesAsync(_client, _nodes, cancellationToken);
             (views, workers, changes) = Decide(controlPlane, nodes, secrets);
         }
 
@@ -180,18 +181,6 @@ public sealed partial class NodePoolController : ControlPlaneControllerBase
         var workers = WorkerSettingsRollout.Of(controlPlane, _pools.List(), nodes, kubeNodes, now);
         return (views, workers, NodeChangePlanner.Next(controlPlane, views, workers, nodes, kubeNodes, now));
     }
-
-    /// <summary>
-    /// Returns the node with its heartbeat time taken from the informer cache, which stamps heartbeats with this process's clock. A node's
-    /// own clock may be wrong by hours.
-    /// </summary>
-    private ControlPlaneNode WithOwnClock(ControlPlaneNode node) =>
-        node.Status is { } status && _nodes.Get(null, node.Metadata.Name!)?.Status is { } heard
-            ? node with
-            {
-                Status = status with { LastHeartbeat = heard.LastHeartbeat, Diagnostics = heard.Diagnostics },
-            }
-            : node;
 
     /// <summary>Whether a node without a pool still has a former pool's registries, labels or taints.</summary>
     private static bool HasLeftovers(ControlPlaneNode node) =>

@@ -11,6 +11,26 @@ public sealed class NodeClocks(TimeProvider time)
 {
     private readonly ConcurrentDictionary<string, NodeHeartbeat> _heard = new(StringComparer.Ordinal);
 
+    /// <summary>
+    /// Lists the ControlPlaneNodes directly from the API server. Their heartbeats are taken from the cache, which has converted the
+    /// timestamps to this process's clock. A node's own clock may be wrong by hours.
+    /// </summary>
+    public static async Task<IReadOnlyList<ControlPlaneNode>> ListNodesAsync(
+        IKubernetesClient client,
+        Informer<ControlPlaneNode> cache,
+        CancellationToken cancellationToken
+    ) =>
+        [
+            .. (await client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken)).Select(node =>
+                node.Status is { } status && cache.Get(null, node.Metadata.Name!)?.Status is { } cached
+                    ? node with
+                    {
+                        Status = status with { LastHeartbeat = cached.LastHeartbeat, Diagnostics = cached.Diagnostics },
+                    }
+                    : node
+            ),
+        ];
+
     /// <summary>Returns the node with its heartbeat's timestamp converted to this process's clock.</summary>
     public ControlPlaneNode Receive(ControlPlaneNode node)
     {

@@ -8,6 +8,7 @@ using Cpctl.Etcd.Membership;
 using Cpctl.Etcd.Observation;
 using Cpctl.KubeClient;
 using Cpctl.KubeClient.Runtime;
+using Cpctl.StaticPods.Caches;
 using Cpctl.StaticPods.NodeObjects;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Revisions;
@@ -105,7 +106,7 @@ public sealed partial class RolloutController : ControlPlaneControllerBase
         if (turn.ChangesNodes)
         {
             // The cache may not reflect this controller's last write, so decide again from live objects before acting.
-            nodes = await ListNodesAsync(cancellationToken);
+            nodes = await NodeClocks.ListNodesAsync(_client, _nodes, cancellationToken);
             state = State(controlPlane, nodes);
             turn = NodeDisruptionPlanner.Next(state with { Gate = gate });
         }
@@ -142,22 +143,6 @@ public sealed partial class RolloutController : ControlPlaneControllerBase
 
         ControlPlaneNode Named(string name) => nodes.Single(node => node.Metadata.Name == name);
     }
-
-    /// <summary>
-    /// Lists the ControlPlaneNodes directly from the API server. Their heartbeats are taken from the cache, which has converted the
-    /// timestamps to this process's clock.
-    /// </summary>
-    private async Task<IReadOnlyList<ControlPlaneNode>> ListNodesAsync(CancellationToken cancellationToken) =>
-        [
-            .. (await _client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken)).Select(node =>
-                node.Status is { } status && _nodes.Get(null, node.Metadata.Name!)?.Status is { } cached
-                    ? node with
-                    {
-                        Status = status with { LastHeartbeat = cached.LastHeartbeat, Diagnostics = cached.Diagnostics },
-                    }
-                    : node
-            ),
-        ];
 
     private RolloutPlannerInputs State(ControlPlane controlPlane, IReadOnlyList<ControlPlaneNode> current)
     {
