@@ -134,11 +134,7 @@ public sealed partial class CpctlObjectsController(
     {
         if (manifests.Count == 0)
             return;
-        await administrate(async admin =>
-        {
-            foreach (var manifest in manifests)
-                await admin.ApplyAsync(manifest, CrdRbacManifests.FieldManager, cancellationToken);
-        });
+        await administrate(admin => ApplyEachAsync(admin, manifests, cancellationToken));
         LogMade(logger, string.Join(", ", manifests.Select(NameOf)));
     }
 
@@ -209,9 +205,13 @@ public sealed partial class CpctlObjectsController(
             );
         }
 
+        await ApplyEachAsync(admin, [.. manifests, own.ToManifest()], cancellationToken);
+    }
+
+    private static async Task ApplyEachAsync(IKubernetesClient admin, IEnumerable<JsonObject> manifests, CancellationToken token)
+    {
         foreach (var manifest in manifests)
-            await admin.ApplyAsync(manifest, CrdRbacManifests.FieldManager, cancellationToken);
-        await admin.ApplyAsync(own.ToManifest(), CrdRbacManifests.FieldManager, cancellationToken);
+            await admin.ApplyAsync(manifest, CrdRbacManifests.FieldManager, token);
     }
 
     /// <summary>The version and hash of this cpctl's CRDs and roles. It is cached, because building them allocates megabytes.</summary>
@@ -294,11 +294,7 @@ public sealed partial class CpctlObjectsController(
         );
         if (missing.Count == 0)
             return;
-        await administrate(async admin =>
-        {
-            foreach (var manifest in missing)
-                await admin.ApplyAsync(manifest, CrdRbacManifests.FieldManager, cancellationToken);
-        });
+        await administrate(admin => ApplyEachAsync(admin, missing, cancellationToken));
         LogFlowControl(logger, string.Join(", ", missing.Select(NameOf)), (string)missing[0]["apiVersion"]!);
     }
 
