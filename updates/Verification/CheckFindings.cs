@@ -9,5 +9,7 @@ internal sealed record CheckFindings(CheckOutcome Outcome, string Detail, IReadO
     public static CheckFindings Of(string detail, params IReadOnlyList<Finding> problems) =>
         new(problems.Count == 0 ? CheckOutcome.Passed : CheckOutcome.Failed, detail, problems);
 
+    public static CheckFindings Failed(string what, string remedy) => Of("", Finding.Error(what, remedy));
+
     public static CheckFindings Skipped(string why) => new(CheckOutcome.Skipped, why, []);
 }

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using Cpctl.Api.Contract.Checks;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.KubeClient;
 
@@ -29,12 +28,9 @@ internal sealed class ControlPlaneChecks(IKubernetesClient api, CheckRunner runn
         var read = await api.GetAsync(ResourceTypes.Secrets, ns, TestManifests.Name, cancellationToken);
         return read.Data?.GetValueOrDefault(Content)?.SequenceEqual(content) == true
             ? CheckFindings.Of("written and read")
-            : CheckFindings.Of(
-                "",
-                Finding.Error(
-                    "a Secret is read with other content than was written",
-                    "Check that every node has the same encryption keys: `cpctl certs list`."
-                )
+            : CheckFindings.Failed(
+                "a Secret is read with other content than was written",
+                "Check that every node has the same encryption keys: `cpctl certs list`."
             );
     }
 
@@ -57,10 +53,7 @@ internal sealed class ControlPlaneChecks(IKubernetesClient api, CheckRunner runn
                 return CheckFindings.Of("delivers a new object");
         }
 
-        return CheckFindings.Of(
-            "",
-            Finding.Error("a watch does not deliver a new ConfigMap", "Check kube-apiserver and etcd: `cpctl status`.")
-        );
+        return CheckFindings.Failed("a watch does not deliver a new ConfigMap", "Check kube-apiserver and etcd: `cpctl status`.");
     }
 
     /// <summary>Creates a Deployment and waits until the controllers have created its ReplicaSet and pod.</summary>
@@ -77,15 +70,12 @@ internal sealed class ControlPlaneChecks(IKubernetesClient api, CheckRunner runn
 
         var events = await api.ListAllAsync(ResourceTypes.Events, ns, null, cancellationToken);
         var refusal = events.FirstOrDefault(one => one.InvolvedObject.Kind is "ReplicaSet" or "Deployment" && one.Type == "Warning");
-        return CheckFindings.Of(
-            "",
-            refusal is null
-                ? Finding.Error("a Deployment gets no pod", "Check kube-controller-manager: `cpctl status`.")
-                : Finding.Error(
-                    $"a Deployment gets no pod: {refusal.Message}",
-                    "Change what refuses the pod, such as a quota or an admission webhook."
-                )
-        );
+        return refusal is null
+            ? CheckFindings.Failed("a Deployment gets no pod", "Check kube-controller-manager: `cpctl status`.")
+            : CheckFindings.Failed(
+                $"a Deployment gets no pod: {refusal.Message}",
+                "Change what refuses the pod, such as a quota or an admission webhook."
+            );
     }
 
     /// <summary>Creates a pod that the scheduler has to assign to a node, where it runs.</summary>

@@ -1,4 +1,3 @@
-using Cpctl.Api.Contract.Checks;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.KubeClient;
 
@@ -51,10 +50,7 @@ internal sealed class TestNamespace(IKubernetesClient api, Namespace own, TimePr
         }
         catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException or OperationCanceledException)
         {
-            return CheckFindings.Of(
-                "",
-                Finding.Error($"namespace {Name} is not deleted: {e.Message}", $"Delete it: `kubectl delete namespace {Name}`.")
-            );
+            return CheckFindings.Failed($"namespace {Name} is not deleted: {e.Message}", $"Delete it: `kubectl delete namespace {Name}`.");
         }
     }
 
