@@ -72,8 +72,7 @@ public sealed record CanaryTracker(
         if (next.SequenceEqual(stored ?? []))
             return;
         var json = next.Count == 0 ? null : JsonSerializer.SerializeToNode(next, ApiJson.Default.IReadOnlyListCanaryNodeRecord);
-        var patch = new JsonObject { ["status"] = new JsonObject { [field] = json } };
-        await client.MergePatchStatusAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, patch, cancellationToken);
+        await client.PatchControlPlaneStatusAsync(new JsonObject { [field] = json }, cancellationToken);
     }
 
     /// <summary>Whether the node with this name is a canary, and is still among the nodes that the change is for.</summary>

@@ -64,8 +64,7 @@ public sealed class NodeRebootRequester(IKubernetesClient api, TimeProvider time
         var nodes = (await FindAsync(names, cancellationToken)).FindAll(node => node.Spec.Reboot is not null);
         if (nodes.Find(node => MachineConfigProgress.Phase(node) == MachinePhases.RebootRequired) is { } needs)
         {
-            throw new CpctlException(
-                ExitCode.Refused,
+            throw NodeCommandValidator.Refused(
                 $"the reboot of {needs.Metadata.Name} can't be cancelled",
                 "the configuration of its machine needs it",
                 "Take the change of its NodePool back."
