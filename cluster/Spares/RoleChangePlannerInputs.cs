@@ -6,7 +6,6 @@ using Cpctl.StaticPods.NodeObjects;
 
 namespace Cpctl.Cluster.Spares;
 
-/// <summary>The inputs of <see cref="RoleChangePlanner"/>.</summary>
 internal sealed record RoleChangePlannerInputs
 {
     /// <summary>How long a spare is passed over after its promotion has failed.</summary>

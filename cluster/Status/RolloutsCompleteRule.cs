@@ -4,7 +4,6 @@ using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.Cluster.Status;
 
-/// <summary>Decides the RolloutsComplete condition.</summary>
 internal static class RolloutsCompleteRule
 {
     private const string Type = ConditionTypes.RolloutsComplete;

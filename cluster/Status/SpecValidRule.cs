@@ -3,7 +3,6 @@ using Cpctl.Api.Contract.Status;
 
 namespace Cpctl.Cluster.Status;
 
-/// <summary>Decides the SpecValid condition.</summary>
 internal static class SpecValidRule
 {
     public static ConditionResult Decide(StatusInputs inputs) =>

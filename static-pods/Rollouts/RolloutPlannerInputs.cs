@@ -5,7 +5,6 @@ using Cpctl.StaticPods.NodeObjects;
 
 namespace Cpctl.StaticPods.Rollouts;
 
-/// <summary>Everything the next step of a rollout depends on.</summary>
 internal sealed record RolloutPlannerInputs
 {
     /// <summary>The control-plane nodes.</summary>

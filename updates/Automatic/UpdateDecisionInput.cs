@@ -2,7 +2,6 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Updates.Automatic;
 
-/// <summary>Everything that the next step of an update depends on.</summary>
 internal sealed record UpdateDecisionInput
 {
     /// <summary>The ControlPlane with its effective spec, which includes spec.updates.</summary>

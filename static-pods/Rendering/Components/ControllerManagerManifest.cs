@@ -5,7 +5,6 @@ using Cpctl.StaticPods.Versions;
 
 namespace Cpctl.StaticPods.Rendering.Components;
 
-/// <summary>Renders the kube-controller-manager pod.</summary>
 internal static class ControllerManagerManifest
 {
     private static string Port => $"{ComponentPorts.ControllerManager}";

@@ -5,7 +5,6 @@ using Cpctl.StaticPods.Versions;
 
 namespace Cpctl.StaticPods.Rendering.Components;
 
-/// <summary>Renders the kube-scheduler pod.</summary>
 internal static class SchedulerManifest
 {
     private static string Port => $"{ComponentPorts.Scheduler}";
