@@ -2,6 +2,7 @@ using Cpctl.Cli.Backup;
 using Cpctl.Cli.Help;
 using Cpctl.Cli.Options;
 using Cpctl.Cli.Services;
+using Cpctl.Cli.Terminal;
 using Cpctl.Recovery.Inspection;
 
 namespace Cpctl.Cli.Etcd;
@@ -34,7 +35,7 @@ internal static class EtcdUsageCommand
                 var usage = parsed.GetValue(file) is { } backup
                     ? await EtcdUsageReader.OfBackupAsync(services.Backups, backup, parsed.GetValue(identity) ?? [], cancellationToken)
                     : await EtcdUsageReader.OfClusterAsync(services, cancellationToken);
-                services.Console.WriteResult(output.Of(parsed), usage, EtcdUsageFormatter.Write, EtcdUsageJson.Default.EtcdUsage);
+                services.Console.WriteResult(output.Of(parsed), usage, EtcdUsageFormatter.Write, ResultJson.Default.EtcdUsage);
             }
         );
         return command;

@@ -21,7 +21,7 @@ internal sealed class RolloutHistoryHandler(IKubernetesClient api, CliConsole co
         var history = RevisionHistory.Of(await objects.RevisionsAsync(cancellationToken), await objects.NodesAsync(cancellationToken));
         if (format != OutputFormat.Table)
         {
-            ResultWriter.Write(console.Out, format, history, RolloutJson.Default.RevisionHistory);
+            ResultWriter.Write(console.Out, format, history, ResultJson.Default.RevisionHistory);
             return (int)ExitCode.Done;
         }
 
@@ -52,7 +52,7 @@ internal sealed class RolloutHistoryHandler(IKubernetesClient api, CliConsole co
         var diff = RevisionDiff.Between(Find(kept, from), Find(kept, to ?? (kept is [.., var latest] ? latest.Revision.Number : 0)));
         if (format != OutputFormat.Table)
         {
-            ResultWriter.Write(console.Out, format, diff, RolloutJson.Default.RevisionDiff);
+            ResultWriter.Write(console.Out, format, diff, ResultJson.Default.RevisionDiff);
         }
         else if (diff.Files.Count == 0)
         {

@@ -102,7 +102,7 @@ internal sealed class RolloutStatusHandler(IKubernetesClient api, CliConsole con
     {
         if (format != OutputFormat.Table)
         {
-            ResultWriter.Write(console.Out, format, report, RolloutJson.Default.RolloutReport);
+            ResultWriter.Write(console.Out, format, report, ResultJson.Default.RolloutReport);
             return;
         }
 

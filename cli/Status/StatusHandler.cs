@@ -33,7 +33,7 @@ internal sealed class StatusHandler(CliServices services, ClusterTarget kubeconf
                 Problems = [await WriterAsync(cancellationToken), .. report.Problems],
             };
         }
-        services.Console.WriteResult(format, report, StatusReportWriter.Write, StatusJson.Default.StatusReport);
+        services.Console.WriteResult(format, report, StatusReportWriter.Write, ResultJson.Default.StatusReport);
         return (int)(report.Health == ClusterHealthState.Healthy ? ExitCode.Done : ExitCode.Failed);
     }
 
