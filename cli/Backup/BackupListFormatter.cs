@@ -8,7 +8,6 @@ using Cpctl.Recovery.PointsInTime;
 
 namespace Cpctl.Cli.Backup;
 
-/// <summary>Formats lists of backups as a table, JSON or YAML.</summary>
 internal static class BackupListFormatter
 {
     public static void Write(TerminalWriter output, OutputFormat format, IEnumerable<EtcdBackup> backups)

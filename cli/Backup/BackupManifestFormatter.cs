@@ -5,7 +5,6 @@ using Cpctl.Recovery.Bundles;
 
 namespace Cpctl.Cli.Backup;
 
-/// <summary>Formats the manifest of a backup bundle as text or JSON.</summary>
 internal static class BackupManifestFormatter
 {
     public static JsonObject About(BundleVerifyResult report)

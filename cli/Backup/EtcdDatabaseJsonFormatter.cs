@@ -4,7 +4,6 @@ using Cpctl.Etcd.Database;
 
 namespace Cpctl.Cli.Backup;
 
-/// <summary>Formats the report on an etcd database as JSON.</summary>
 internal static class EtcdDatabaseJsonFormatter
 {
     /// <param name="about">Facts about the file that do not come from the database; these fields come first.</param>

@@ -7,7 +7,6 @@ using Cpctl.Etcd.Database;
 
 namespace Cpctl.Cli.Backup;
 
-/// <summary>Formats the report on an etcd database as text.</summary>
 internal static class EtcdDatabaseTextFormatter
 {
     private const int Shown = 15;

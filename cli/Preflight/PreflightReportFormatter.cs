@@ -6,7 +6,6 @@ using Cpctl.Cli.Terminal;
 
 namespace Cpctl.Cli.Preflight;
 
-/// <summary>Formats a preflight report as text or JSON.</summary>
 internal static class PreflightReportFormatter
 {
     public static void Write(TerminalWriter output, PreflightReport report)

@@ -8,7 +8,6 @@ using Cpctl.Pki.Rotation;
 
 namespace Cpctl.Cli.Status;
 
-/// <summary>Prints a status report as text and tables.</summary>
 internal static class StatusReportWriter
 {
     public static void Write(TerminalWriter output, StatusReport report)

@@ -2,7 +2,6 @@ using Cpctl.Api.Contract;
 
 namespace Cpctl.Cli.Terminal;
 
-/// <summary>Prompts the user to confirm a command.</summary>
 internal static class ConfirmationPrompt
 {
     /// <param name="command">The command's name, such as "reset".</param>

@@ -4,7 +4,6 @@ using Cpctl.StaticPods.Upgrades;
 
 namespace Cpctl.Cli.Upgrade;
 
-/// <summary>Prints an upgrade plan as text and tables.</summary>
 internal static class UpgradePlanWriter
 {
     public static void Write(TerminalWriter output, UpgradePlan plan)
