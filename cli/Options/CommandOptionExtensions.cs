@@ -21,8 +21,12 @@ internal static class CommandOptionExtensions
     public static Option<string?> AddText(this Command command, string name, string value, string description, params string[] aliases) =>
         command.AddOption(new Option<string?>(name, aliases) { Description = description, HelpName = value });
 
-    public static Option<T> AddValue<T>(this Command command, string name, string value, string description, T byDefault) =>
-        command.AddOption(new Option<T>(name) { Description = description, HelpName = value, DefaultValueFactory = _ => byDefault });
+    public static Option<T> AddValue<T>(this Command command, string name, string value, string description, T byDefault)
+    {
+        var option = command.AddOption(new Option<T>(name) { Description = description, HelpName = value });
+        option.DefaultValueFactory = _ => byDefault;
+        return option;
+    }
 
     public static Option<string> AddRequired(this Command command, string name, string value, string description, params string[] aliases)
     {

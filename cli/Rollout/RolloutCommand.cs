@@ -37,14 +37,13 @@ internal static class RolloutCommand
         var watch = command.AddFlag("--watch", "Follow the rollout until it ends.", "-w");
         var limit = command.AddOption(DurationOption.Create("--timeout", "With --watch: stop after this time. [default: no limit]"));
         var output = command.AddOption(CommonOptions.Output());
-        var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
-        command.SetAction((parsed, cancellationToken) => ClusterConnection.UseAsync(services, kubeconfig.Of(parsed), api =>
-                {
-                    var handler = new RolloutStatusHandler(api, services.Console, services.Time);
-                    return parsed.GetValue(watch)
-                        ? handler.WatchAsync(output.Of(parsed), parsed.GetValue(limit), cancellationToken)
-                        : handler.ShowAsync(output.Of(parsed), cancellationToken);
-                }));
+        command.SetApiAction(services, (parsed, api, cancellationToken) =>
+        {
+            var handler = new RolloutStatusHandler(api, services.Console, services.Time);
+            return parsed.GetValue(watch)
+                ? handler.WatchAsync(output.Of(parsed), parsed.GetValue(limit), cancellationToken)
+                : handler.ShowAsync(output.Of(parsed), cancellationToken);
+        });
         return command;
     }
 
