@@ -17,49 +17,24 @@ public sealed record ExpectedEtcdContent(long Keys, long LeasedKeys, uint Hash)
     /// <exception cref="IOException">It can't be read.</exception>
     public static ExpectedEtcdContent Read(IByteSource snapshot, KeptKeyVisitor visit, CancellationToken cancellationToken)
     {
-        var meta = BoltMeta.Read(snapshot);
-        var visitor = new Visitor(LiveKeyIndex.Of(snapshot, meta, cancellationToken), visit);
-        StrictBoltWalker.Run(snapshot, meta, visitor, cancellationToken);
-        return visitor.Content;
-    }
+        var (keys, leased) = (0L, 0L);
+        var hash = Crc32C.From(0);
+        hash.Add("key"u8);
+        SnapshotKeyReader.VisitEntries(snapshot, Add, cancellationToken);
+        return new(keys, leased, hash.Value);
 
-    private sealed class Visitor : IBoltVisitor
-    {
-        private readonly LiveKeyIndex _present;
-        private readonly KeptKeyVisitor _visit;
-        private Crc32C _hash;
-        private long _keys;
-        private long _leased;
-        private bool _isKeys;
-
-        public Visitor(LiveKeyIndex present, KeptKeyVisitor visit)
+        void Add(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value, RevisionKey revision, StoredKeyValue pair)
         {
-            (_present, _visit) = (present, visit);
-            _hash.Add("key"u8);
-        }
-
-        public ExpectedEtcdContent Content => new(_keys, _leased, _hash.Value);
-
-        public void Bucket(ReadOnlySpan<byte> name) => _isKeys = name.SequenceEqual("key"u8);
-
-        public void Entry(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)
-        {
-            if (!_isKeys)
-                return;
-            var revision = RevisionKey.Parse(key);
-            var pair = StoredKeyValue.Parse(value);
-            if (!_present.IsLast(revision, pair.Key))
-                return;
             if (pair.Lease != 0)
             {
-                _leased++;
+                leased++;
                 return;
             }
 
-            _keys++;
-            _hash.Add(key);
-            _hash.Add(value);
-            _visit(pair.Key, revision.Main, pair.Value);
+            keys++;
+            hash.Add(key);
+            hash.Add(value);
+            visit(pair.Key, revision.Main, pair.Value);
         }
     }
 }
