@@ -31,12 +31,7 @@ public static class SnapshotFileInspector
         }
         finally
         {
-            await digest.ContinueWith(
-                _ => { },
-                CancellationToken.None,
-                TaskContinuationOptions.ExecuteSynchronously,
-                TaskScheduler.Default
-            );
+            await ((Task)digest).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
