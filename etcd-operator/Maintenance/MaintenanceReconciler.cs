@@ -88,13 +88,9 @@ internal sealed class MaintenanceReconciler(
             await (claim is null ? ExecuteAsync() : _gate.HoldAsync(claim, view.ClientUrls, ExecuteAsync, cancellationToken));
             return true;
         }
-        catch (EtcdException e)
+        catch (Exception e) when (e is EtcdException or IOException or InvalidDataException)
         {
-            TrackedWorkAttempt.Fail(e);
-        }
-        catch (Exception e) when (e is IOException or InvalidDataException)
-        {
-            // The etcd client certificate is unusable; the agent may be renewing it right now. The next round retries.
+            // etcd failed, or the etcd client certificate is unusable; the agent may be renewing it right now. The next round retries.
             TrackedWorkAttempt.Fail(e);
         }
 

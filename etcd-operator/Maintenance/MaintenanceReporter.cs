@@ -24,10 +24,11 @@ public sealed partial class MaintenanceReporter(IKubernetesClient client, EventR
 
     internal void Idle(MaintenanceStep step)
     {
-        if (step is MaintenanceStep.Wait wait)
-            Once(wait.Reason, () => LogWaiting(logger, wait.Reason));
-        else
-            _last = null;
+        var reason = (step as MaintenanceStep.Wait)?.Reason;
+        if (reason is not null && reason != _last)
+            LogWaiting(logger, reason);
+
+        _last = reason;
     }
 
     internal async Task DoneAsync(MaintenanceStep step, TimeSpan took, ControlPlane controlPlane, CancellationToken cancellationToken)
@@ -86,23 +87,14 @@ public sealed partial class MaintenanceReporter(IKubernetesClient client, EventR
 
     private async Task PatchAsync(string field, JsonNode? value, CancellationToken cancellationToken)
     {
-        var patch = new JsonObject { ["status"] = new JsonObject { ["etcd"] = new JsonObject { [field] = value } } };
+        var status = new JsonObject { ["etcd"] = new JsonObject { [field] = value } };
         try
         {
-            await client.MergePatchStatusAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, patch, cancellationToken);
+            await client.PatchControlPlaneStatusAsync(status, cancellationToken);
         }
         catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
         {
             TrackedWorkAttempt.Fail(e);
-        }
-    }
-
-    private void Once(string text, Action report)
-    {
-        if (!string.Equals(_last, text, StringComparison.Ordinal))
-        {
-            report();
-            _last = text;
         }
     }
 
