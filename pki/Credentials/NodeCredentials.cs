@@ -1,4 +1,3 @@
-using System.Security.Cryptography.X509Certificates;
 using Cpctl.NodeLocal;
 using Cpctl.Pki.Leaves;
 using Cpctl.Pki.Signers;
@@ -55,8 +54,7 @@ public static class NodeCredentials
         var trust = ClusterTrust(paths);
         Write(trust, authorities, FileModes.Public, written);
         WriteKubeconfigs(settings, node, paths, written);
-        var bundle = new X509Certificate2Collection();
-        bundle.ImportFromPem(authorities);
+        var bundle = AuthorityBundle.Read(authorities);
         return new CredentialsUpdateResult([], [.. TrustedCaSummary.OfBundle(bundle, "ca", trust)], written);
     }
 

@@ -65,8 +65,8 @@ public static class RemoteCredentialCheck
             Server = otherServer ?? server,
             TlsServerName = tlsServerName,
             User = Field(user, "name") ?? "kubernetes-admin",
-            AuthorityPem = Pem(authorities),
-            CertificatePem = Pem(chain),
+            AuthorityPem = AuthorityBundle.ToPem(authorities),
+            CertificatePem = AuthorityBundle.ToPem(chain),
             KeyPem = key.ToPem(),
         };
         return (rebuilt.ToYaml(), AuthorityPin.Of(authorities[0]));
@@ -89,8 +89,6 @@ public static class RemoteCredentialCheck
     private static string? Field(JsonNode? parent, string name) =>
         (parent as JsonObject)?[name] is JsonValue value && value.TryGetValue(out string? text) ? text : null;
 
-    private static string Pem(IEnumerable<X509Certificate2> all) => string.Concat(all.Select(one => one.ExportCertificatePem() + "\n"));
-
     private static X509Certificate2[] Certificates(string? pem)
     {
         try
@@ -109,7 +107,7 @@ public static class RemoteCredentialCheck
         try
         {
             var key = PrivateKey.FromPem(pem ?? "");
-            return leaf.PublicKey.ExportSubjectPublicKeyInfo().AsSpan().SequenceEqual(key.PublicKeyInfo) ? key : null;
+            return key.BelongsTo(leaf) ? key : null;
         }
         catch (CryptographicException)
         {

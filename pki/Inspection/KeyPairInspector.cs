@@ -76,7 +76,7 @@ internal static class KeyPairInspector
 
         try
         {
-            var owns = PrivateKey.FromPem(keyPem).PublicKeyInfo.AsSpan().SequenceEqual(certificate.PublicKey.ExportSubjectPublicKeyInfo());
+            var owns = PrivateKey.FromPem(keyPem).BelongsTo(certificate);
             return (owns, owns ? [] : [$"{Named(place, "key")}: the key does not belong to the certificate"]);
         }
         catch (CryptographicException)

@@ -62,7 +62,7 @@ internal static class LeafInspector
     )
     {
         var leaf = chain[0];
-        if (!leaf.PublicKey.ExportSubjectPublicKeyInfo().AsSpan().SequenceEqual(key.PublicKeyInfo))
+        if (!key.BelongsTo(leaf))
             return LeafDefect.Mismatched;
 
         if (!IsSignedBy(leaf, authority))

@@ -18,16 +18,15 @@ internal static class LeafInstaller
     /// <exception cref="CryptographicException">The leaf is not for this key.</exception>
     internal static LeafCheckResult Install(LeafSpec spec, string chain, PrivateKey key, LeafDefect found, TimeSpan? renewBefore)
     {
-        var certificates = new X509Certificate2Collection();
-        certificates.ImportFromPem(chain);
-        if (certificates.Count == 0 || !certificates[0].PublicKey.ExportSubjectPublicKeyInfo().AsSpan().SequenceEqual(key.PublicKeyInfo))
+        var certificates = AuthorityBundle.Read(chain);
+        if (certificates.Count == 0 || !key.BelongsTo(certificates[0]))
             throw new CryptographicException($"the issued certificate for {spec.Name} does not match the requested key");
 
         var store = new KeyPairFiles(spec.Directory!, spec.FileName);
 
         // Omit root CAs from the certificate file: a client must not take its trust anchor from the chain that a peer presents.
         var shown = certificates.Where((certificate, index) => index == 0 || !AuthorityBundle.IsSelfSigned(certificate));
-        store.Write(string.Concat(shown.Select(certificate => certificate.ExportCertificatePem() + "\n")), key);
+        store.Write(AuthorityBundle.ToPem(shown), key);
         PendingCsrKeyFile.Remove(spec);
         return new LeafCheckResult(spec.Name, store.Path, found, CertificateSummary.Of(certificates[0], renewBefore));
     }

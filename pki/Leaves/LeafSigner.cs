@@ -40,9 +40,7 @@ internal static class LeafSigner
 
     /// <summary>Builds the PEM content of a certificate file: the leaf certificate, then the CA certificates that go with it.</summary>
     internal static string Chain(X509Certificate2 leaf, CaKeyPair authority, bool includeAuthority) =>
-        string.Concat(
-            Followers(authority, includeAuthority).Prepend(leaf).Select(certificate => certificate.ExportCertificatePem() + "\n")
-        );
+        AuthorityBundle.ToPem(Followers(authority, includeAuthority).Prepend(leaf));
 
     /// <summary>
     /// Returns the CA certificates to append to a leaf certificate's file. For an intermediate CA, these are its chain without the root. A

@@ -31,6 +31,9 @@ public static class AuthorityBundle
         }
     }
 
+    internal static string ToPem(IEnumerable<X509Certificate2> certificates) =>
+        string.Concat(certificates.Select(one => one.ExportCertificatePem() + "\n"));
+
     internal static string Fingerprint(X509Certificate2 certificate) =>
         Convert.ToHexStringLower(SHA256.HashData(certificate.RawDataMemory.Span));
 

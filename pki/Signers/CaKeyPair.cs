@@ -23,10 +23,10 @@ public sealed class CaKeyPair
 
     public PrivateKey Key { get; }
 
-    public string CertificatePem => Pem([Certificate]);
+    public string CertificatePem => AuthorityBundle.ToPem([Certificate]);
 
     /// <summary>The certificates of <see cref="Issuers"/>, concatenated PEM; null without any.</summary>
-    internal string? IssuersPem => Issuers.Count == 0 ? null : Pem(Issuers);
+    internal string? IssuersPem => Issuers.Count == 0 ? null : AuthorityBundle.ToPem(Issuers);
 
     /// <summary>The chain that must accompany a leaf for clients that trust only the root; empty when this CA is the root.</summary>
     internal IReadOnlyList<X509Certificate2> Path => Issuers.Count == 0 ? [] : [Certificate, .. Issuers.SkipLast(1)];
@@ -76,13 +76,10 @@ public sealed class CaKeyPair
             chain.Count > 0
                 ? new CaKeyPair(chain[0], PrivateKey.FromPem(key), [.. chain.Skip(1)])
                 : throw new CryptographicException("no certificate in PEM");
-        return authority.Certificate.PublicKey.ExportSubjectPublicKeyInfo().AsSpan().SequenceEqual(authority.Key.PublicKeyInfo)
+        return authority.Key.BelongsTo(authority.Certificate)
             ? authority
             : throw new CryptographicException($"the key is not that of authority {authority.Certificate.Subject}");
     }
-
-    private static string Pem(IEnumerable<X509Certificate2> certificates) =>
-        string.Concat(certificates.Select(one => one.ExportCertificatePem() + "\n"));
 
     public override string ToString() => $"authority {Certificate.Subject} {Pin}";
 }

@@ -38,7 +38,11 @@ public sealed class PrivateKey
 
     /// <summary>Reads PKCS#8, PKCS#1 or SEC1 PEM.</summary>
     /// <exception cref="CryptographicException">Not a private key of a known algorithm.</exception>
-    public static PrivateKey FromPem(string pem)
+    public static PrivateKey FromPem(string pem) => Import(pem, "private", key => new PrivateKey(key, AlgorithmOf(key)));
+
+    /// <summary>Imports the PEM as an ECDSA key, or else as an RSA key, and passes the key to <paramref name="wrap"/>.</summary>
+    /// <param name="kind">"private" or "public", for the error message.</param>
+    internal static T Import<T>(string pem, string kind, Func<AsymmetricAlgorithm, T> wrap)
     {
         AsymmetricAlgorithm[] candidates = [ECDsa.Create(), RSA.Create()];
         foreach (var candidate in candidates)
@@ -46,7 +50,7 @@ public sealed class PrivateKey
             try
             {
                 candidate.ImportFromPem(pem);
-                return new PrivateKey(candidate, AlgorithmOf(candidate));
+                return wrap(candidate);
             }
             catch (Exception e) when (e is ArgumentException or CryptographicException or PlatformNotSupportedException)
             {
@@ -54,7 +58,7 @@ public sealed class PrivateKey
             }
         }
 
-        throw new CryptographicException("not a private key of a known algorithm");
+        throw new CryptographicException($"not a {kind} key of a known algorithm");
     }
 
     /// <summary>Exports the key as unencrypted PKCS#8 PEM. Write it only to a file of mode 0600, or encrypt it for a node.</summary>
@@ -63,6 +67,9 @@ public sealed class PrivateKey
     public string PublicKeyPem() => _key.ExportSubjectPublicKeyInfoPem() + "\n";
 
     public override string ToString() => $"private key ({Algorithm})";
+
+    internal bool BelongsTo(X509Certificate2 certificate) =>
+        certificate.PublicKey.ExportSubjectPublicKeyInfo().AsSpan().SequenceEqual(PublicKeyInfo);
 
     /// <summary>The JWT "alg" header value for <see cref="SignToken"/>.</summary>
     internal string TokenAlgorithm =>

@@ -13,24 +13,8 @@ internal sealed class ServiceAccountPublicKey : IDisposable
     internal string Fingerprint => Convert.ToHexStringLower(SHA256.HashData(_key.ExportSubjectPublicKeyInfo()));
 
     /// <exception cref="CryptographicException">Not a public key of a known algorithm.</exception>
-    internal static ServiceAccountPublicKey FromPem(string pem)
-    {
-        AsymmetricAlgorithm[] candidates = [ECDsa.Create(), RSA.Create()];
-        foreach (var candidate in candidates)
-        {
-            try
-            {
-                candidate.ImportFromPem(pem);
-                return new ServiceAccountPublicKey(candidate);
-            }
-            catch (Exception e) when (e is ArgumentException or CryptographicException or PlatformNotSupportedException)
-            {
-                candidate.Dispose();
-            }
-        }
-
-        throw new CryptographicException("not a public key of a known algorithm");
-    }
+    internal static ServiceAccountPublicKey FromPem(string pem) =>
+        PrivateKey.Import(pem, "public", key => new ServiceAccountPublicKey(key));
 
     /// <summary>Whether this key signed the token. Only the algorithm that matches the key's type is accepted.</summary>
     internal bool Verifies(ReadOnlySpan<byte> content, ReadOnlySpan<byte> signature) =>

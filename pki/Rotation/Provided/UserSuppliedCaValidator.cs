@@ -17,9 +17,7 @@ internal static class UserSuppliedCaValidator
         IEnumerable<(CaKind Kind, X509Certificate2 Certificate)> inUse
     )
     {
-        var same = inUse
-            .Where(other => other.Certificate.PublicKey.ExportSubjectPublicKeyInfo().AsSpan().SequenceEqual(brought.Key.PublicKeyInfo))
-            .ToList();
+        var same = inUse.Where(other => brought.Key.BelongsTo(other.Certificate)).ToList();
         var own = same.Where(other => other.Kind == kind).ToList();
         return
         [
