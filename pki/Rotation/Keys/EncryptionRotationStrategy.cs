@@ -1,4 +1,3 @@
-using Cpctl.Api.Contract.Resources;
 using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Rotation.Keys;
@@ -37,9 +36,6 @@ internal sealed class EncryptionRotationStrategy() : KeyRotationStrategy(Rotatio
         _ = Of(signers).Drop();
         return signers.With(new EncryptionKeys { Active = signers.Encryption.Active });
     }
-
-    internal override NodeTrustState TrustOf(ControlPlaneNode node, KeyRing ring, Func<long, ClusterKeysStatus?> keysOf) =>
-        TrustStateReader.OfComponents(node, Name, keysOf);
 
     internal override string Sentence(string step) =>
         step switch

@@ -31,7 +31,8 @@ internal abstract class KeyRotationStrategy(string name, string title)
     /// <param name="node">The node, with its agent's report.</param>
     /// <param name="ring">The published active, next and retired keys.</param>
     /// <param name="keysOf">Looks up the keys in a revision by its number; null if it is unknown or predates all rotations.</param>
-    internal abstract NodeTrustState TrustOf(ControlPlaneNode node, KeyRing ring, Func<long, ClusterKeysStatus?> keysOf);
+    internal virtual NodeTrustState TrustOf(ControlPlaneNode node, KeyRing ring, Func<long, ClusterKeysStatus?> keysOf) =>
+        TrustStateReader.OfComponents(node, Name, keysOf);
 
     /// <summary>Returns the message of the Kubernetes Event that announces a rotation step.</summary>
     /// <param name="step">One of <see cref="RotationStepNames"/>.</param>

@@ -1,4 +1,3 @@
-using Cpctl.Api.Contract.Resources;
 using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Rotation.Keys;
@@ -40,9 +39,6 @@ internal sealed class ServiceAccountRotationStrategy() : KeyRotationStrategy(Rot
         _ = Of(signers).Drop();
         return signers.With(new ServiceAccountKeys { Active = signers.ServiceAccounts.Active });
     }
-
-    internal override NodeTrustState TrustOf(ControlPlaneNode node, KeyRing ring, Func<long, ClusterKeysStatus?> keysOf) =>
-        TrustStateReader.OfComponents(node, Name, keysOf);
 
     internal override string Sentence(string step) =>
         step switch
