@@ -111,12 +111,6 @@ public sealed class NodeFileRepair(NodePaths paths, TimeProvider time, Action<st
         FileRepair.TryLoad(() => AgentState.Load(paths))?.LastGood
         ?? FileRepair.TryLoad(() => AgentState.Load(paths.SparesOf(paths.AgentStateFile)))?.LastGood;
 
-    private void Try<T>(Func<T> repair) =>
-        Try(() =>
-        {
-            _ = repair();
-        });
-
     private void Try(Action repair)
     {
         try
