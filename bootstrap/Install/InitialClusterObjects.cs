@@ -60,14 +60,8 @@ internal sealed class InitialClusterObjects(InstallContext installation, ApiStar
         var (secrets, maps) = (installation.Record.Objects.Secrets, installation.Record.Objects.ConfigMaps);
         return Task.WhenAll(
             secrets
-                .Select(one =>
-                    persistence.TryAsync(() => Api.TryCreateAsync(ResourceTypes.Secrets, one, cancellationToken), cancellationToken)
-                )
-                .Concat(
-                    maps.Select(one =>
-                        persistence.TryAsync(() => Api.TryCreateAsync(ResourceTypes.ConfigMaps, one, cancellationToken), cancellationToken)
-                    )
-                )
+                .Select(one => CreateAsync(ResourceTypes.Secrets, one, cancellationToken))
+                .Concat(maps.Select(one => CreateAsync(ResourceTypes.ConfigMaps, one, cancellationToken)))
         );
     }
 
@@ -96,15 +90,7 @@ internal sealed class InitialClusterObjects(InstallContext installation, ApiStar
         );
 
     public Task EnsureRevisionAsync(CancellationToken cancellationToken) =>
-        persistence.TryAsync(
-            () =>
-                Api.TryCreateAsync(
-                    ResourceTypes.Secrets,
-                    RevisionSecret.Of(installation.Revision, installation.Signers),
-                    cancellationToken
-                ),
-            cancellationToken
-        );
+        CreateAsync(ResourceTypes.Secrets, RevisionSecret.Of(installation.Revision, installation.Signers), cancellationToken);
 
     public Task EnsureControlPlaneAsync(CancellationToken cancellationToken) =>
         EnsureOwnAsync(ResourceTypes.ControlPlanes, installation.Record.ControlPlane with { Status = null }, cancellationToken);
@@ -199,15 +185,11 @@ internal sealed class InitialClusterObjects(InstallContext installation, ApiStar
     /// namespace restored from a backup must stay unchanged.
     /// </summary>
     private Task<bool> EnsureNamespaceAsync(string name, CancellationToken cancellationToken) =>
-        persistence.TryAsync(
-            () =>
-                Api.TryCreateAsync(
-                    ResourceTypes.Namespaces,
-                    new Namespace { Metadata = new ObjectMeta { Name = name } },
-                    cancellationToken
-                ),
-            cancellationToken
-        );
+        CreateAsync(ResourceTypes.Namespaces, new Namespace { Metadata = new ObjectMeta { Name = name } }, cancellationToken);
+
+    private Task<bool> CreateAsync<T>(ResourceType<T> type, T wanted, CancellationToken cancellationToken)
+        where T : class, IKubeObject =>
+        persistence.TryAsync(() => Api.TryCreateAsync(type, wanted, cancellationToken), cancellationToken);
 
     private static string ServedPath(JsonObject definition)
     {
