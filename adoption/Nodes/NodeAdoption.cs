@@ -186,18 +186,8 @@ internal sealed class NodeAdoption(NodeTaskContext work)
         await ClaimMemberAsync(cluster, cancellationToken);
 
         var endpoint = spec.ControlPlaneEndpoint!;
-        var identity = new NodeIdentity(
-            node.Name,
-            node.Ip,
-            NodeRole.ControlPlane,
-            signers.ClusterId,
-            endpoint,
-            _paths.OnNode(_paths.RuntimeSocket)
-        )
-        {
-            SecondIp = node.SecondIp,
-            ResolverFile = HostResolvConf.KubeletFile(_paths),
-        };
+        var naming = new NodeNaming(node.Name, node.Ip) { SecondIp = node.SecondIp };
+        var identity = LocalNodeIdentity.Of(naming, NodeRole.ControlPlane, signers.ClusterId, endpoint, _paths);
         identity.Save(_paths);
         NodeCredentials.EnsureControlPlane(signers, PkiSettings.From(spec, endpoint), identity, _paths, work.Time);
         FirstRevisionSeeder.Assign(revision, ApiServerPortSwitch.First, identity, _paths);

@@ -1,6 +1,7 @@
 using Cpctl.Adoption.Access;
 using Cpctl.Adoption.Comparison;
 using Cpctl.Agent.LocalApi;
+using Cpctl.Bootstrap.Nodes;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Host;
 using Cpctl.StaticPods.Rendering;
@@ -60,11 +61,8 @@ internal sealed class NodeBeforeAfterComparer(NodeTaskContext work, ClusterAdmin
     {
         var (node, spec, paths) = (work.Node, work.Task.Spec, work.Paths);
         var role = node.IsWorker ? NodeRole.Worker : NodeRole.ControlPlane;
-        var identity = new NodeIdentity(node.Name, node.Ip, role, Guid.Empty, spec.ControlPlaneEndpoint!, paths.OnNode(paths.RuntimeSocket))
-        {
-            SecondIp = node.SecondIp,
-            ResolverFile = HostResolvConf.KubeletFile(paths),
-        };
+        var naming = new NodeNaming(node.Name, node.Ip) { SecondIp = node.SecondIp };
+        var identity = LocalNodeIdentity.Of(naming, role, Guid.Empty, spec.ControlPlaneEndpoint!, paths);
         return NodePrediction.OfCpctl(before, spec, identity, PoolKubelet.Read(pool));
     }
 

@@ -1,5 +1,5 @@
+using Cpctl.Bootstrap.Nodes;
 using Cpctl.NodeLocal;
-using Cpctl.NodeLocal.Host;
 using Cpctl.NodeLocal.Phases;
 using Cpctl.Pki.Credentials;
 using Cpctl.Pki.Sealing;
@@ -24,18 +24,7 @@ public sealed class CertificatesPhase(InstallContext installation) : IPhase
             // it.
         }
 
-        var identity = new NodeIdentity(
-            installation.Record.NodeName,
-            installation.Record.NodeIp,
-            NodeRole.ControlPlane,
-            signers.ClusterId,
-            installation.Endpoint,
-            paths.OnNode(paths.RuntimeSocket)
-        )
-        {
-            SecondIp = installation.Record.SecondIp,
-            ResolverFile = HostResolvConf.KubeletFile(paths),
-        };
+        var identity = LocalNodeIdentity.Of(installation.Node, NodeRole.ControlPlane, signers.ClusterId, installation.Endpoint, paths);
         identity.Save(paths);
         progress.Report("certificates and kubeconfigs");
         NodeCredentials.EnsureControlPlane(signers, installation.PkiSettings, identity, paths, installation.Time);

@@ -1,6 +1,7 @@
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Bootstrap.Nodes;
 using Cpctl.Bootstrap.Preflight;
 using Cpctl.Bootstrap.Preflight.Checks;
 using Cpctl.KubeClient;
@@ -36,20 +37,8 @@ internal sealed class ClusterKeysPhase(JoinContext joining) : IPhase
         await CheckKubeletAsync(progress, cancellationToken);
         await CheckKmsAsync(progress, cancellationToken);
         var endpoint = joining.ControlPlane.Spec.ControlPlaneEndpoint ?? joining.Input.Endpoint;
-        var runtime = joining.Paths.OnNode(joining.Paths.RuntimeSocket);
         var node = await WithSecondAddressAsync(progress, cancellationToken);
-        joining.Identity = new NodeIdentity(
-            node.Name,
-            node.Ip,
-            joining.Input.Role,
-            await ClusterIdAsync(cancellationToken),
-            endpoint,
-            runtime
-        )
-        {
-            SecondIp = node.SecondIp,
-            ResolverFile = HostResolvConf.KubeletFile(joining.Paths),
-        };
+        joining.Identity = LocalNodeIdentity.Of(node, joining.Input.Role, await ClusterIdAsync(cancellationToken), endpoint, joining.Paths);
         joining.Identity.Save(joining.Paths);
         if (joining.Signers is { } signers)
             Keep(signers);
