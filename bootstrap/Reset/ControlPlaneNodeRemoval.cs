@@ -2,6 +2,7 @@ using Cpctl.Agent.LocalApi;
 using Cpctl.Agent.Slots;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Bootstrap.Nodes;
 using Cpctl.Cluster.Nodes;
 using Cpctl.Etcd.Client;
 using Cpctl.KubeClient;
@@ -48,7 +49,7 @@ internal sealed class ControlPlaneNodeRemoval(
         await polling.UntilAsync(
             "the deletion of this node's objects",
             Limit,
-            token => ForgetAsync(token),
+            ApiProbe.Tolerant(ForgetAsync),
             reportProgress,
             "Make sure that another control-plane node answers at the cluster's endpoint, then run the same command again.",
             cancellationToken
@@ -78,16 +79,9 @@ internal sealed class ControlPlaneNodeRemoval(
 
     private async Task<string?> ForgetAsync(CancellationToken cancellationToken)
     {
-        try
-        {
-            await peers.DeleteAsync(ResourceTypes.ControlPlaneNodes, null, identity.Name, cancellationToken);
-            await new SignersSecretStore(peers).RemoveAsync(identity.Name, SignerSet.TryLoad(paths), cancellationToken);
-            await peers.DeleteAsync(ResourceTypes.Nodes, null, identity.Name, cancellationToken);
-            return null;
-        }
-        catch (Exception e) when (e is KubernetesTransportException or KubernetesApiException)
-        {
-            return e.Message;
-        }
+        await peers.DeleteAsync(ResourceTypes.ControlPlaneNodes, null, identity.Name, cancellationToken);
+        await new SignersSecretStore(peers).RemoveAsync(identity.Name, SignerSet.TryLoad(paths), cancellationToken);
+        await peers.DeleteAsync(ResourceTypes.Nodes, null, identity.Name, cancellationToken);
+        return null;
     }
 }

@@ -1,6 +1,7 @@
 using Cpctl.Agent.Etcd;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Bootstrap.Nodes;
 using Cpctl.KubeClient;
 using Cpctl.NodeLocal.Cri;
 using Cpctl.NodeLocal.Phases;
@@ -36,7 +37,7 @@ public sealed class EtcdHandOverPhase(InstallContext installation) : IPhase
             .UntilAsync(
                 "the operator to manage etcd",
                 Limit,
-                UnreportedAsync,
+                ApiProbe.Tolerant(UnreportedAsync),
                 progress.Report,
                 "Check the operator's log and `cpctl status`, then run the same command again to continue.",
                 cancellationToken
@@ -45,17 +46,10 @@ public sealed class EtcdHandOverPhase(InstallContext installation) : IPhase
 
     private async Task<string?> UnreportedAsync(CancellationToken cancellationToken)
     {
-        try
-        {
-            var cluster = await installation.Api.GetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
-            return cluster.Status?.Etcd?.Members.Any(member => member.Name == installation.Node.Name && !member.IsLearner) == true
-                ? null
-                : "the operator has not reported this node's etcd member yet";
-        }
-        catch (Exception e) when (e is KubernetesApiException or KubernetesTransportException)
-        {
-            return e.Message;
-        }
+        var cluster = await installation.Api.GetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
+        return cluster.Status?.Etcd?.Members.Any(member => member.Name == installation.Node.Name && !member.IsLearner) == true
+            ? null
+            : "the operator has not reported this node's etcd member yet";
     }
 
     private static async Task<string?> MissingAsync(TemporaryEtcdCleaner remains, CancellationToken cancellationToken)

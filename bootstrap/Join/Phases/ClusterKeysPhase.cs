@@ -29,7 +29,7 @@ internal sealed class ClusterKeysPhase(JoinContext joining) : IPhase
         await joining.Polling.UntilAsync(
             "the cluster's settings",
             Limit,
-            MissingAsync,
+            ApiProbe.Tolerant(MissingAsync),
             progress.Report,
             "Check `cpctl status` on a control-plane node.",
             cancellationToken
@@ -126,35 +126,23 @@ internal sealed class ClusterKeysPhase(JoinContext joining) : IPhase
 
     private async Task<string?> MissingAsync(CancellationToken cancellationToken)
     {
-        try
+        if (
+            await joining.Api.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken)
+            is not { } controlPlane
+        )
         {
-            if (
-                await joining.Api.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken)
-                is not { } controlPlane
-            )
-            {
-                return "there is no ControlPlane object yet";
-            }
-            joining.ControlPlane = EffectiveSpec.Proven(controlPlane).WithEndpointInUse();
-            if (joining.IsWorker)
-                return null;
-            using var key = SealingKey.LoadOrCreate(joining.Staging.Paths);
-            joining.Signers = SignerSet.TryLoad(joining.Paths)
-                ?? await new SignersSecretStore(joining.Api).TryOpenAsync(
-                    joining.Input.Node.Name,
-                    key,
-                    joining.Authority,
-                    cancellationToken
-                );
-            // Refuse to join under cpctl's first operator release: it does not sign the CA keys it sends, so this node can't verify them.
-            if (joining.Signers is null && LegacyOperatorCheck.Manages(controlPlane))
-                throw LegacyOperatorCheck.Refusal("this cpctl can't join a control-plane node");
-            return joining.Signers is null ? "the operator has not sealed the signers to this node yet" : null;
+            return "there is no ControlPlane object yet";
         }
-        catch (Exception e) when (e is KubernetesTransportException or KubernetesApiException)
-        {
-            return e.Message;
-        }
+        joining.ControlPlane = EffectiveSpec.Proven(controlPlane).WithEndpointInUse();
+        if (joining.IsWorker)
+            return null;
+        using var key = SealingKey.LoadOrCreate(joining.Staging.Paths);
+        joining.Signers = SignerSet.TryLoad(joining.Paths)
+            ?? await new SignersSecretStore(joining.Api).TryOpenAsync(joining.Input.Node.Name, key, joining.Authority, cancellationToken);
+        // Refuse to join under cpctl's first operator release: it does not sign the CA keys it sends, so this node can't verify them.
+        if (joining.Signers is null && LegacyOperatorCheck.Manages(controlPlane))
+            throw LegacyOperatorCheck.Refusal("this cpctl can't join a control-plane node");
+        return joining.Signers is null ? "the operator has not sealed the signers to this node yet" : null;
     }
 
     private async Task<Guid> ClusterIdAsync(CancellationToken cancellationToken)

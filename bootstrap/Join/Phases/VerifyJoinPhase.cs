@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Bootstrap.Nodes;
 using Cpctl.KubeClient;
 using Cpctl.NodeLocal.Phases;
 
@@ -18,7 +19,7 @@ internal sealed class VerifyJoinPhase(JoinContext joining) : IPhase
             .UntilAsync(
                 "the cluster to include this node",
                 Limit,
-                MissingAsync,
+                ApiProbe.Tolerant(MissingAsync),
                 progress.Report,
                 "Check `cpctl status`, then run the same command again to continue.",
                 cancellationToken
@@ -27,25 +28,18 @@ internal sealed class VerifyJoinPhase(JoinContext joining) : IPhase
     private async Task<string?> MissingAsync(CancellationToken cancellationToken)
     {
         var name = joining.Input.Node.Name;
-        try
+        if (await joining.Api.TryGetAsync(ResourceTypes.Nodes, null, name, cancellationToken) is null)
+            return "the kubelet has not registered the node yet";
+        if (joining.IsWorker)
+            return null;
+        var controlPlane = await joining.Api.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
+        var member = controlPlane?.Status?.Etcd?.Members.FirstOrDefault(candidate => candidate.Name == name);
+        return member switch
         {
-            if (await joining.Api.TryGetAsync(ResourceTypes.Nodes, null, name, cancellationToken) is null)
-                return "the kubelet has not registered the node yet";
-            if (joining.IsWorker)
-                return null;
-            var controlPlane = await joining.Api.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
-            var member = controlPlane?.Status?.Etcd?.Members.FirstOrDefault(candidate => candidate.Name == name);
-            return member switch
-            {
-                null => "its etcd member is not in the list yet",
-                { IsLearner: true } => "its etcd member is still a learner",
-                { Healthy: false } => "its etcd member is not healthy yet",
-                _ => null,
-            };
-        }
-        catch (Exception e) when (e is KubernetesTransportException or KubernetesApiException)
-        {
-            return e.Message;
-        }
+            null => "its etcd member is not in the list yet",
+            { IsLearner: true } => "its etcd member is still a learner",
+            { Healthy: false } => "its etcd member is not healthy yet",
+            _ => null,
+        };
     }
 }

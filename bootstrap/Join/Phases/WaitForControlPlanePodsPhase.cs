@@ -30,7 +30,7 @@ internal sealed class WaitForControlPlanePodsPhase(JoinContext joining) : IPhase
             .UntilAsync(
                 "the agent to apply the node's revision",
                 Limit,
-                token => MissingAsync(token),
+                ApiProbe.Tolerant(MissingAsync),
                 progress.Report,
                 "Check `cpctl status`, then run the same command again to continue.",
                 cancellationToken
@@ -39,21 +39,14 @@ internal sealed class WaitForControlPlanePodsPhase(JoinContext joining) : IPhase
 
     private async Task<string?> MissingAsync(CancellationToken cancellationToken)
     {
-        try
-        {
-            var missing = FirstRevisionProgressDescriber.Missing(
-                await joining.Api.TryGetAsync(ResourceTypes.ControlPlaneNodes, null, joining.Input.Node.Name, cancellationToken)
-            );
-            if (missing is null)
-                return null;
-            if (_membership is not { } known || joining.Time.GetElapsedTime(known.At) >= MembershipInterval)
-                _membership = known = (await MembershipAsync(cancellationToken), joining.Time.GetTimestamp());
-            return missing + known.Text;
-        }
-        catch (Exception e) when (e is KubernetesTransportException or KubernetesApiException)
-        {
-            return e.Message;
-        }
+        var missing = FirstRevisionProgressDescriber.Missing(
+            await joining.Api.TryGetAsync(ResourceTypes.ControlPlaneNodes, null, joining.Input.Node.Name, cancellationToken)
+        );
+        if (missing is null)
+            return null;
+        if (_membership is not { } known || joining.Time.GetElapsedTime(known.At) >= MembershipInterval)
+            _membership = known = (await MembershipAsync(cancellationToken), joining.Time.GetTimestamp());
+        return missing + known.Text;
     }
 
     /// <summary>

@@ -1,6 +1,7 @@
 using Cpctl.Agent.LocalApi;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Bootstrap.Nodes;
 using Cpctl.KubeClient;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Phases;
@@ -22,7 +23,7 @@ internal sealed class WaitForJoinedAgentPhase(JoinContext joining) : IPhase
             .UntilAsync(
                 "the agent to report",
                 Limit,
-                async token => joining.IsWorker ? await LocalAsync(token) : await ReportedAsync(token),
+                joining.IsWorker ? LocalAsync : ApiProbe.Tolerant(ReportedAsync),
                 progress.Report,
                 "Correct the problem that is shown, then run the same command again.",
                 cancellationToken
@@ -53,14 +54,7 @@ internal sealed class WaitForJoinedAgentPhase(JoinContext joining) : IPhase
 
     private async Task<string?> ReportedAsync(CancellationToken cancellationToken)
     {
-        try
-        {
-            var node = await joining.Api.TryGetAsync(ResourceTypes.ControlPlaneNodes, null, joining.Input.Node.Name, cancellationToken);
-            return node?.Status?.AgentVersion is null ? await PodAsync(cancellationToken) : null;
-        }
-        catch (Exception e) when (e is KubernetesTransportException or KubernetesApiException)
-        {
-            return e.Message;
-        }
+        var node = await joining.Api.TryGetAsync(ResourceTypes.ControlPlaneNodes, null, joining.Input.Node.Name, cancellationToken);
+        return node?.Status?.AgentVersion is null ? await PodAsync(cancellationToken) : null;
     }
 }
