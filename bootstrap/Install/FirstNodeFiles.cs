@@ -77,7 +77,7 @@ public sealed class FirstNodeFiles
     /// <summary>Writes the files that the first pods need, so that the kubelet finds them all when it starts.</summary>
     public void Write(NodePaths paths)
     {
-        TemporaryEtcdHandOverTracker.Begin(paths, _node);
+        AtomicFile.Write(paths.BootstrapEtcdEndpointFile, TemporaryEtcd.ClientUrl(_node) + "\n", FileModes.Public);
         DirectoryCreator.Ensure(paths.EtcdDataDirectory, FileModes.SecretDirectory);
         DirectoryCreator.Ensure(paths.BootstrapEtcdDataDirectory, FileModes.SecretDirectory);
 

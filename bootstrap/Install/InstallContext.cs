@@ -100,14 +100,30 @@ public sealed class InstallContext(
         set => _api = value;
     }
 
-    /// <summary>True once bootstrap's temporary etcd has been removed and the node's permanent member serves the cluster.</summary>
-    public bool IsHandedOver => TemporaryEtcdHandOverTracker.IsComplete(Paths, Journal);
+    /// <summary>
+    /// True once bootstrap's temporary etcd has been removed and the node's permanent member serves the cluster. The marker file with that
+    /// etcd's URL is written before it starts, and deleted as the first cleanup step after its member has left.
+    /// </summary>
+    public bool IsHandedOver => Journal.IsDone(PhaseNames.Kubelet, FirstNodeFiles.Step) && !File.Exists(Paths.BootstrapEtcdEndpointFile);
 
     /// <summary>Whether bootstrap's temporary etcd may still run. It can stop well before the phase that waits for its removal.</summary>
     public bool HasTemporaryEtcd => !IsHandedOver && File.Exists(Paths.Manifest(TemporaryEtcd.PodName));
 
     /// <param name="pods">Name prefixes of the pods whose logs are quoted when the wait fails.</param>
     public KubeletConditionWaiter Wait(params string[] pods) => new(new NodeServices(Time, Host, Paths), Cri, Polling, pods);
+
+    /// <summary>This node's ControlPlaneNode; null if it does not exist, or while the API is down for its switch of etcd.</summary>
+    internal async Task<ControlPlaneNode?> NodeObjectAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await Api.TryGetAsync(ResourceTypes.ControlPlaneNodes, null, Record.NodeName, cancellationToken);
+        }
+        catch (Exception e) when (e is KubernetesTransportException or KubernetesApiException)
+        {
+            return null;
+        }
+    }
 
     public void Dispose() => (_api as IDisposable)?.Dispose();
 
