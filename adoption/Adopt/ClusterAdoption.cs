@@ -259,7 +259,7 @@ public sealed class ClusterAdoption(
             var task = TaskFor(node, NodeTaskKind.Adopt);
             return node.IsWorker
                 ? await JoinAsync(cluster, tasks, task, report, cancellationToken)
-                : (await NodeComparisonTaskRunner.RunAsync(cluster, tasks, task, report, cancellationToken)).Problem
+                : (await tasks.RunComparingAsync(task, report, cancellationToken)).Problem
                     ?? await UnreachableAsync(cluster, tasks, node, report, cancellationToken);
         }
 
@@ -323,7 +323,7 @@ public sealed class ClusterAdoption(
         );
         var pin = SignerSet.TryLoad(_services.Paths)!.Cluster.Active.Pin;
         var join = new JoinArguments(task.Spec.ControlPlaneEndpoint!, token.Value, pin.Value, node.Name, node.Ip, IsWorker: true);
-        var result = await NodeComparisonTaskRunner.RunAsync(cluster, tasks, task with { Join = join }, report, cancellationToken);
+        var result = await tasks.RunComparingAsync(task with { Join = join }, report, cancellationToken);
         await cluster.RetryAsync(() => tokens.DeleteAsync(token.Value, cancellationToken), cancellationToken);
 
         // If the join failed, delete the ControlPlaneNode, so that the worker counts as a kubeadm node and not as one whose agent is down.

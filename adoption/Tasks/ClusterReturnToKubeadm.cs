@@ -69,7 +69,7 @@ internal sealed class ClusterReturnToKubeadm(ClusterAdminAccess cluster, NodeTas
             await batch.RunAsync(ChangeAsync, SaveAsync, Failure, progress.Report);
 
         async Task<string?> ChangeAsync(NodeTaskTarget node, Action<string> report) =>
-            (await NodeComparisonTaskRunner.RunAsync(cluster, tasks, _record.TaskFor(node, action), report, cancellationToken)).Problem;
+            (await tasks.RunComparingAsync(_record.TaskFor(node, action), report, cancellationToken)).Problem;
 
         async Task SaveAsync(IReadOnlyList<NodeTaskTarget> done) =>
             _record = await done.Aggregate(_record, (rest, node) => rest.Without(node)).SaveAsync(cluster, cancellationToken);

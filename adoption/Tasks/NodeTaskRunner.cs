@@ -20,12 +20,14 @@ internal sealed class NodeTaskRunner(NodeServices services, ClusterAdminAccess c
     /// <summary>How many nodes are checked at a time.</summary>
     private const int Parallel = 10;
 
-    /// <summary>The nodes that were compared with their earlier state, and had only the predicted differences.</summary>
-    public ConcurrentQueue<string> Compared { get; } = new();
+    private const string Group = "rbac.authorization.k8s.io";
 
-    /// <summary>The line of the closing message about <see cref="Compared"/>.</summary>
+    /// <summary>The nodes that were compared with their earlier state, and had only the predicted differences.</summary>
+    private readonly ConcurrentQueue<string> _compared = new();
+
+    /// <summary>The line of the closing message about the compared nodes.</summary>
     public string ComparisonText =>
-        Compared.IsEmpty ? "" : $"The comparison is empty for {string.Join(", ", Compared)}: nothing changed but what was planned.\n";
+        _compared.IsEmpty ? "" : $"The comparison is empty for {string.Join(", ", _compared)}: nothing changed but what was planned.\n";
 
     /// <summary>The name of the node on which the command runs.</summary>
     public string Own { get; } = NodeIdentity.TryLoad(services.Paths)?.Name ?? KubeadmNode.Read(services.Paths, services.Host).Name;
@@ -112,6 +114,37 @@ internal sealed class NodeTaskRunner(NodeServices services, ClusterAdminAccess c
         task.Node.Name == Own
             ? new NodeTaskSystemdUnit(services).RunAsync(task, CpctlHostInstaller.OfThisProcess(), report, cancellationToken)
             : new TaskPod(cluster, task, services.Time).RunAsync(report, cancellationToken);
+
+    /// <summary>
+    /// Runs a task that compares its node before and after the change. For that time, a worker gets RBAC permission to read its own
+    /// kubelet's /configz, which the Node authorizer does not allow. If interrupted, leaves the worker's RBAC objects in place for the
+    /// running task. The next run or an abort deletes them.
+    /// </summary>
+    public async Task<NodeTaskResult> RunComparingAsync(NodeTask task, Action<string> report, CancellationToken cancellationToken)
+    {
+        var (node, name) = (task.Node.Name, $"cpctl:configz:{task.Node.Name}");
+        string[] manifests =
+        [
+            $$"""
+                {"kind": "ClusterRole", "apiVersion": "{{Group}}/v1", "metadata": {"name": "{{name}}"},
+                 "rules": [{"apiGroups": [""], "resources": ["nodes/proxy"], "resourceNames": ["{{node}}"], "verbs": ["get"]}]}
+                """,
+            $$"""
+                {"kind": "ClusterRoleBinding", "apiVersion": "{{Group}}/v1", "metadata": {"name": "{{name}}"},
+                 "roleRef": {"apiGroup": "{{Group}}", "kind": "ClusterRole", "name": "{{name}}"},
+                 "subjects": [{"apiGroup": "{{Group}}", "kind": "User", "name": "system:node:{{node}}"}]}
+                """,
+        ];
+        JsonObject[] grant = [.. manifests.Where(_ => task.Node.IsWorker).Select(text => StrictJson.Parse(text)!.AsObject())];
+        foreach (var manifest in grant)
+            await cluster.ApplyAsync(manifest, cancellationToken);
+        var result = await RunAsync(task, report, cancellationToken);
+        if (result is { IsCompared: true, Problem: null })
+            _compared.Enqueue(node);
+        foreach (var type in grant.Select(manifest => ResourceTypes.Any(Group, "v1", $"{manifest["kind"]}s".ToLowerInvariant(), false)))
+            await cluster.RetryAsync(() => cluster.Api.DeleteAsync(type, null, name, cancellationToken), cancellationToken);
+        return result;
+    }
 
     /// <summary>Runs a check on every node.</summary>
     /// <returns>The results by the node's name.</returns>
