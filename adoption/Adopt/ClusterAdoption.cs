@@ -38,6 +38,8 @@ public sealed class ClusterAdoption(
     private static readonly TimeSpan TokenLife = TimeSpan.FromMinutes(30);
 
     private readonly NodeServices _services = access.Services;
+    private ClusterAdminAccess _cluster = null!;
+    private NodeTaskRunner _tasks = null!;
     private AdoptionRecord _record = null!;
     private IReadOnlyDictionary<NodeTaskTarget, JsonObject> _kubelets = new Dictionary<NodeTaskTarget, JsonObject>();
     private JsonObject? _workerSpec;
@@ -64,13 +66,13 @@ public sealed class ClusterAdoption(
         _record =
             stored is not null ? Resumed(stored)
             : plan is not null ? plan.Record ?? throw Refused(plan.Refusals)
-            : await OfOwnClusterAsync(cluster, cancellationToken);
+            : new AdoptionRecord(AdoptionOperation.Adoption, await cluster.LiveSpecAsync(cancellationToken), []);
         var isNew = stored is null && plan is not null;
         if (isNew && !options.IsConfirmed)
             dialog.Confirm(planText(plan!));
 
-        var tasks = new NodeTaskRunner(_services, cluster);
-        var (workers, skipped) = await WorkersAsync(cluster, cancellationToken);
+        (_cluster, _tasks) = (cluster, new NodeTaskRunner(_services, cluster));
+        var (workers, skipped) = await WorkersAsync(cancellationToken);
         NodeTaskTarget[] members =
         [
             .. _record.ControlPlane.Where(node => _record.Origin is not null && !_record.Adopted.Contains(node.Name)),
@@ -81,15 +83,15 @@ public sealed class ClusterAdoption(
             await AdoptionPhase.RunAllAsync(
                 dialog,
                 [
-                    new("check", (progress, token) => CheckAsync(tasks, [.. members, .. workers], isNew ? plan : null, progress, token)),
+                    new("check", (progress, token) => CheckAsync([.. members, .. workers], isNew ? plan : null, progress, token)),
                     .. members.Length > 0 && _record.Changed.Count == 0
-                        ? [new AdoptionPhase("backup", (progress, token) => BeginAsync(cluster, tasks, progress, token))]
+                        ? [new AdoptionPhase("backup", BeginAsync)]
                         : Array.Empty<AdoptionPhase>(),
                     .. members.Select(node => new AdoptionPhase($"node {node.Name}", (progress, token) =>
-                        NodesAsync(cluster, tasks, [node], progress, token)
+                        NodesAsync([node], progress, token)
                     )),
                     .. workers.Count > 0
-                        ? [new AdoptionPhase("workers", (progress, token) => NodesAsync(cluster, tasks, workers, progress, token))]
+                        ? [new AdoptionPhase("workers", (progress, token) => NodesAsync(workers, progress, token))]
                         : Array.Empty<AdoptionPhase>(),
                 ],
                 cancellationToken
@@ -98,7 +100,7 @@ public sealed class ClusterAdoption(
 
         foreach (var line in skipped)
             dialog.Warn($"{line}. Run `cpctl adopt start` again later.");
-        return tasks.ComparisonText + Closing(members.Length + workers.Count);
+        return _tasks.ComparisonText + Closing(members.Length + workers.Count);
     }
 
     private static CpctlException Refused(IEnumerable<string> reasons, string remedy = "Correct this, then run the same command again.") =>
@@ -125,30 +127,26 @@ public sealed class ClusterAdoption(
             : stored;
     }
 
-    private static async Task<AdoptionRecord> OfOwnClusterAsync(ClusterAdminAccess cluster, CancellationToken cancellationToken) =>
-        new(AdoptionOperation.Adoption, await cluster.LiveSpecAsync(cancellationToken), []);
-
     /// <summary>Finds the workers that still need an agent: those with no ControlPlaneNode, or with an unfinished adoption.</summary>
     private async Task<(IReadOnlyList<NodeTaskTarget> Able, IReadOnlyList<string> Skipped)> WorkersAsync(
-        ClusterAdminAccess cluster,
         CancellationToken cancellationToken
     )
     {
         if (options.SkipsWorkers)
             return ([], []);
 
-        var managed = await cluster.ManagedNodesAsync(cancellationToken);
+        var managed = await _cluster.ManagedNodesAsync(cancellationToken);
         var unfinished = _record.Changed.Select(node => node.Name).Except(_record.Adopted, StringComparer.Ordinal);
         var finished = managed
             .Select(node => node.Metadata.Name!)
             .Except(unfinished, StringComparer.Ordinal)
             .Concat(_record.ControlPlane.Select(node => node.Name))
             .ToHashSet(StringComparer.Ordinal);
-        var nodes = await cluster.Api.ListAllAsync(ResourceTypes.Nodes, null, null, cancellationToken);
+        var nodes = await _cluster.Api.ListAllAsync(ResourceTypes.Nodes, null, null, cancellationToken);
 
         // A worker that is adopted later gets the cluster's current settings and image.
         if (_record.Adopted.Count > 0 && _record.ControlPlane.All(node => _record.Adopted.Contains(node.Name)))
-            _workerSpec = await cluster.LiveSpecAsync(cancellationToken);
+            _workerSpec = await _cluster.LiveSpecAsync(cancellationToken);
         return AdoptionRules.Workers(nodes.Where(node => !finished.Contains(node.Metadata.Name!)), _record.ReadSpec());
     }
 
@@ -159,15 +157,9 @@ public sealed class ClusterAdoption(
         };
 
     /// <param name="plan">The adoption plan; null if an earlier run has already begun the adoption.</param>
-    private async Task CheckAsync(
-        NodeTaskRunner tasks,
-        NodeTaskTarget[] nodes,
-        AdoptionPlan? plan,
-        IPhaseProgress progress,
-        CancellationToken cancellationToken
-    )
+    private async Task CheckAsync(NodeTaskTarget[] nodes, AdoptionPlan? plan, IPhaseProgress progress, CancellationToken cancellationToken)
     {
-        _isNewNamespace = await tasks.EnsureNamespaceAsync(progress, cancellationToken);
+        _isNewNamespace = await _tasks.EnsureNamespaceAsync(progress, cancellationToken);
         try
         {
             var members = _record.ControlPlane;
@@ -178,7 +170,7 @@ public sealed class ClusterAdoption(
             var checks = nodes
                 .Where(node => !_record.Changed.Any(other => other.Name == node.Name))
                 .Select(node => TaskFor(node, NodeTaskKind.CheckAdoption) with { Plan = node.Name == plan?.Nodes[0] ? null : shown });
-            var results = await tasks.CheckAsync(checks, Refusal, progress, cancellationToken);
+            var results = await _tasks.CheckAsync(checks, Refusal, progress, cancellationToken);
 
             // A resumed adoption can't change the NodePools of control-plane nodes: their settings are already in the first revision.
             string[] settled = plan is null ? [.. _record.ControlPlane.Select(node => node.Name)] : [];
@@ -207,20 +199,15 @@ public sealed class ClusterAdoption(
         }
         catch (Exception) when (_isNewNamespace && !cancellationToken.IsCancellationRequested)
         {
-            await tasks.DeleteNamespaceAsync(progress, cancellationToken);
+            await _tasks.DeleteNamespaceAsync(progress, cancellationToken);
             throw;
         }
     }
 
-    private async Task BeginAsync(
-        ClusterAdminAccess cluster,
-        NodeTaskRunner tasks,
-        IPhaseProgress progress,
-        CancellationToken cancellationToken
-    )
+    private async Task BeginAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
         // Back up only if there is no adoption record yet. Otherwise an earlier run made the backup, before it added cpctl's objects.
-        if (await AdoptionRecord.TryReadAsync(cluster, cancellationToken) is null)
+        if (await AdoptionRecord.TryReadAsync(_cluster, cancellationToken) is null)
         {
             try
             {
@@ -228,29 +215,23 @@ public sealed class ClusterAdoption(
             }
             catch (Exception) when (_isNewNamespace && !cancellationToken.IsCancellationRequested)
             {
-                await tasks.DeleteNamespaceAsync(progress, cancellationToken);
+                await _tasks.DeleteNamespaceAsync(progress, cancellationToken);
                 throw;
             }
 
-            await _record.SaveAsync(cluster, cancellationToken);
+            await _record.SaveAsync(_cluster, cancellationToken);
         }
 
         progress.Report("creating cpctl's objects");
-        await new AdoptionObjectCreator(_services, cluster).EnsureAsync(_record, cancellationToken);
+        await new AdoptionObjectCreator(_services, _cluster).EnsureAsync(_record, cancellationToken);
     }
 
-    private async Task NodesAsync(
-        ClusterAdminAccess cluster,
-        NodeTaskRunner tasks,
-        IReadOnlyList<NodeTaskTarget> nodes,
-        IPhaseProgress progress,
-        CancellationToken cancellationToken
-    )
+    private async Task NodesAsync(IReadOnlyList<NodeTaskTarget> nodes, IPhaseProgress progress, CancellationToken cancellationToken)
     {
         foreach (var batch in NodeBatch.Split(nodes, (_record with { Spec = _workerSpec ?? _record.Spec }).ReadSpec().Rollout))
         {
             _record = batch.Nodes.Aggregate(_record, (rest, node) => rest.Without(node));
-            _record = await (_record with { Changed = [.. _record.Changed, .. batch.Nodes] }).SaveAsync(cluster, cancellationToken);
+            _record = await (_record with { Changed = [.. _record.Changed, .. batch.Nodes] }).SaveAsync(_cluster, cancellationToken);
             await batch.RunAsync(ChangeAsync, SaveAsync, Failure, progress.Report);
         }
 
@@ -258,15 +239,15 @@ public sealed class ClusterAdoption(
         {
             var task = TaskFor(node, NodeTaskKind.Adopt);
             return node.IsWorker
-                ? await JoinAsync(cluster, tasks, task, report, cancellationToken)
-                : (await tasks.RunComparingAsync(task, report, cancellationToken)).Problem
-                    ?? await UnreachableAsync(cluster, tasks, node, report, cancellationToken);
+                ? await JoinAsync(task, report, cancellationToken)
+                : (await _tasks.RunComparingAsync(task, report, cancellationToken)).Problem
+                    ?? await UnreachableAsync(node, report, cancellationToken);
         }
 
         async Task SaveAsync(IReadOnlyList<NodeTaskTarget> done)
         {
             _record = _record with { Adopted = [.. _record.Adopted, .. done.Select(node => node.Name)] };
-            await _record.SaveAsync(cluster, cancellationToken);
+            await _record.SaveAsync(_cluster, cancellationToken);
         }
 
         static CpctlException Failure(string names, string problems) =>
@@ -279,20 +260,14 @@ public sealed class ClusterAdoption(
     }
 
     /// <summary>Probes an adopted node's API server to detect a firewall. On failure, rolls that node back and returns the error.</summary>
-    private async Task<string?> UnreachableAsync(
-        ClusterAdminAccess cluster,
-        NodeTaskRunner tasks,
-        NodeTaskTarget node,
-        Action<string> report,
-        CancellationToken cancellationToken
-    )
+    private async Task<string?> UnreachableAsync(NodeTaskTarget node, Action<string> report, CancellationToken cancellationToken)
     {
         try
         {
             await new Polling(_services.Time).UntilAsync(
-                $"its API server to answer {tasks.Own}",
+                $"its API server to answer {_tasks.Own}",
                 TimeSpan.FromSeconds(30),
-                token => cluster.ServerFaultAsync(node.Ip, token),
+                token => _cluster.ServerFaultAsync(node.Ip, token),
                 report,
                 "",
                 cancellationToken
@@ -301,34 +276,28 @@ public sealed class ClusterAdoption(
         }
         catch (CpctlException e)
         {
-            var back = await tasks.RunAsync(TaskFor(node, NodeTaskKind.Abort), report, cancellationToken);
+            var back = await _tasks.RunAsync(TaskFor(node, NodeTaskKind.Abort), report, cancellationToken);
             return $"{e.Message}\nA firewall must let port 6443 in.\n" + (back.Problem ?? "The node runs kubeadm's files again.");
         }
     }
 
     /// <returns>Why the worker has no agent; null if it has one.</returns>
-    private async Task<string?> JoinAsync(
-        ClusterAdminAccess cluster,
-        NodeTaskRunner tasks,
-        NodeTask task,
-        Action<string> report,
-        CancellationToken cancellationToken
-    )
+    private async Task<string?> JoinAsync(NodeTask task, Action<string> report, CancellationToken cancellationToken)
     {
-        await new AdoptionObjectCreator(_services, cluster).EnsureWorkerAsync(task, cancellationToken);
-        var (node, tokens) = (task.Node, new BootstrapTokenStore(cluster.Api, _services.Time) { Adopts = task.Node.Name });
-        var token = await cluster.RetryAsync(
+        await new AdoptionObjectCreator(_services, _cluster).EnsureWorkerAsync(task, cancellationToken);
+        var (node, tokens) = (task.Node, new BootstrapTokenStore(_cluster.Api, _services.Time) { Adopts = task.Node.Name });
+        var token = await _cluster.RetryAsync(
             () => tokens.CreateAsync(NodeRole.Worker, TokenLife, $"adoption of {node.Name}", cancellationToken),
             cancellationToken
         );
         var pin = SignerSet.TryLoad(_services.Paths)!.Cluster.Active.Pin;
         var join = new JoinArguments(task.Spec.ControlPlaneEndpoint!, token.Value, pin.Value, node.Name, node.Ip, IsWorker: true);
-        var result = await tasks.RunComparingAsync(task with { Join = join }, report, cancellationToken);
-        await cluster.RetryAsync(() => tokens.DeleteAsync(token.Value, cancellationToken), cancellationToken);
+        var result = await _tasks.RunComparingAsync(task with { Join = join }, report, cancellationToken);
+        await _cluster.RetryAsync(() => tokens.DeleteAsync(token.Value, cancellationToken), cancellationToken);
 
         // If the join failed, delete the ControlPlaneNode, so that the worker counts as a kubeadm node and not as one whose agent is down.
         if (result.Problem is not null)
-            await cluster.Api.DeleteAsync(ResourceTypes.ControlPlaneNodes, null, node.Name, cancellationToken);
+            await _cluster.Api.DeleteAsync(ResourceTypes.ControlPlaneNodes, null, node.Name, cancellationToken);
         return result.Problem;
     }
 
