@@ -23,19 +23,14 @@ internal sealed class EtcdMemberFinder(NodePaths paths, NodeIdentity node, EtcdC
         var view = await ObserveAsync(near, cancellationToken);
         if (view.IsLinearizable)
             return view;
-        var all = KnownEtcdAddresses.Usable([.. near, .. await FartherAsync(paths, node, time, cancellationToken)]);
+        var all = KnownEtcdAddresses.Usable([.. near, .. await FartherAsync(cancellationToken)]);
         return all.Count == near.Count ? view : await ObserveAsync(all, cancellationToken);
     }
 
     /// <summary>
     /// Collects etcd member addresses from the two slow sources: this node's etcd database file, and the API at the cluster's endpoint.
     /// </summary>
-    private static async Task<IEnumerable<string>> FartherAsync(
-        NodePaths paths,
-        NodeIdentity node,
-        TimeProvider time,
-        CancellationToken cancellationToken
-    )
+    private async Task<IEnumerable<string>> FartherAsync(CancellationToken cancellationToken)
     {
         var published = new EtcdMemberLookupViaApi(paths, node, time).TryFetchEtcdUrlsAsync(cancellationToken);
         var stored = await EtcdMembersOnDisk.TryReadAsync(paths, cancellationToken);

@@ -48,7 +48,7 @@ public static class CpctlNodeFiles
             paths.AdministratorsMarker,
             paths.SignersDirectory,
             paths.JournalDirectory,
-            LeftClusterMarker.PathOf(paths),
+            paths.LeftMarker,
             paths.NodeIdentityFile,
             paths.FirstMachineFile,
         ];

@@ -10,11 +10,9 @@ namespace Cpctl.Bootstrap.Reset;
 /// </summary>
 internal static class LeftClusterMarker
 {
-    public static string PathOf(NodePaths paths) => paths.LeftMarker;
+    public static bool Exists(NodePaths paths) => File.Exists(paths.LeftMarker);
 
-    public static bool Exists(NodePaths paths) => File.Exists(PathOf(paths));
+    public static void Write(NodePaths paths) => AtomicFile.Write(paths.LeftMarker, "", FileModes.Secret);
 
-    public static void Write(NodePaths paths) => AtomicFile.Write(PathOf(paths), "", FileModes.Secret);
-
-    public static void Remove(NodePaths paths) => File.Delete(PathOf(paths));
+    public static void Remove(NodePaths paths) => File.Delete(paths.LeftMarker);
 }
