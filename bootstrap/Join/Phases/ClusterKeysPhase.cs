@@ -4,7 +4,6 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Bootstrap.Nodes;
 using Cpctl.Bootstrap.Preflight;
 using Cpctl.Bootstrap.Preflight.Checks;
-using Cpctl.KubeClient;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Host;
 using Cpctl.NodeLocal.Phases;

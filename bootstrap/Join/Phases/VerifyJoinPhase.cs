@@ -1,7 +1,6 @@
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Bootstrap.Nodes;
-using Cpctl.KubeClient;
 using Cpctl.NodeLocal.Phases;
 
 namespace Cpctl.Bootstrap.Join.Phases;
