@@ -2,6 +2,7 @@ using Cpctl.Agent.Etcd;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Bootstrap.Nodes;
+using Cpctl.KubeClient;
 using Cpctl.NodeLocal.Cri;
 using Cpctl.NodeLocal.Phases;
 
