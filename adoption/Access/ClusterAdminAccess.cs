@@ -151,9 +151,7 @@ internal sealed class ClusterAdminAccess : IDisposable
                 "Put every authority's key beside its certificate on each control-plane node. Nothing was changed."
             );
 
-    /// <summary>
-    /// Reads the node from kubeadm's API server manifest. If that is gone, the result has the default paths, as cpctl does.
-    /// </summary>
+    /// <summary>Reads the node from kubeadm's API server manifest; without one, assumes the default paths, which cpctl uses too.</summary>
     private static KubeadmNode KubeadmApiServer(NodePaths paths) =>
         new(paths, "", [.. StaticPodManifestFile.ReadAll(paths).Where(file => file.FileName == $"{ComponentNames.ApiServer}.yaml")]);
 

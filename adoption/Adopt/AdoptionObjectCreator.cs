@@ -71,9 +71,7 @@ internal sealed class AdoptionObjectCreator(NodeServices services, ClusterAdminA
         await EnsureAsync(ResourceTypes.ControlPlaneNodes, node, cancellationToken);
     }
 
-    /// <summary>
-    /// Creates a NodePool with the given kubelet settings, if any, and returns a ControlPlaneNode that has these settings.
-    /// </summary>
+    /// <summary>Creates a NodePool for the kubelet settings, if any, and returns a ControlPlaneNode with these settings.</summary>
     private async Task<ControlPlaneNode> InPoolAsync(NodeTaskTarget node, string? settings, CancellationToken cancellationToken)
     {
         var name = KubeletPools.NameOf(settings);

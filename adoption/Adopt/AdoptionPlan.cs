@@ -27,9 +27,7 @@ public sealed record AdoptionPlan(
     /// <summary>The kubelet settings that the ControlPlane lacks because they differ between nodes. NodePools keep them.</summary>
     public IReadOnlyList<KubeletSettingsNodeGroup> Pools { get; init; } = [];
 
-    /// <summary>
-    /// All expected changes on this node, including <see cref="Flags"/>. Any other change rolls the node back to kubeadm.
-    /// </summary>
+    /// <summary>All expected changes on this node, including <see cref="Flags"/>. Any other change rolls it back to kubeadm.</summary>
     public IReadOnlyList<NodeDifference> Differences { get; init; } = [];
 
     /// <summary>The initial progress record of the adoption; null if the adoption is refused.</summary>

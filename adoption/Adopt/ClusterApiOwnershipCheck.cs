@@ -3,9 +3,7 @@ using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.Adoption.Adopt;
 
-/// <summary>
-/// Refuses to adopt a cluster managed by Cluster API, which would replace machines that no longer run kubeadm's setup. Pure.
-/// </summary>
+/// <summary>Refuses to adopt a Cluster API cluster: Cluster API would replace machines that no longer run kubeadm's setup. Pure.</summary>
 internal static class ClusterApiOwnershipCheck
 {
     private const string Prefix = "cluster.x-k8s.io/";

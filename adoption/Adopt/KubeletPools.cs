@@ -14,14 +14,10 @@ internal static class KubeletPools
 {
     private const int Parallel = 20;
 
-    /// <summary>
-    /// The kubelet fields that need no NodePool although they differ between nodes: each agent sets them for its machine.
-    /// </summary>
+    /// <summary>The kubelet fields that may differ between nodes and need no NodePool: each agent sets them for its machine.</summary>
     private static readonly string[] OfAgent = ["containerRuntimeEndpoint", "staticPodPath", "tlsCertFile", "tlsPrivateKeyFile"];
 
-    /// <summary>
-    /// Derives a NodePool's name from its settings, so that nodes with equal settings share a pool, even if adopted later.
-    /// </summary>
+    /// <summary>Derives a NodePool's name from its settings, so nodes with equal settings share a pool, even if adopted later.</summary>
     /// <param name="settings">The output of <see cref="PoolKubelet.Write"/>; null for no pool.</param>
     public static string? NameOf(string? settings) => PoolKubelet.IdOf(settings) is { } id ? $"adopted-{id[..6]}" : null;
 

@@ -28,9 +28,7 @@ internal sealed record NodeBehavior(Dictionary<string, string> Values, Dictionar
 
     public static string Key(string component, string kind, string name) => $"{component} {kind} {name}";
 
-    /// <summary>
-    /// Creates an instance from a kubelet's settings and flags. A flag with a config file equivalent counts only as a setting.
-    /// </summary>
+    /// <summary>Reads a kubelet's settings and flags. A flag with a config file equivalent counts only as a setting.</summary>
     /// <param name="configz">The kubelet's effective configuration; null to use what its files and flags set.</param>
     public static NodeBehavior Of(RunningKubelet kubelet, JsonObject? configz)
     {

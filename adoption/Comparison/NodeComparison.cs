@@ -23,15 +23,12 @@ internal static partial class NodeComparison
     public static IReadOnlyList<NodeDifference> Expected(NodeBehavior before, NodeBehavior predicted) =>
         [.. Changed(before, predicted).Select(key => Difference(key, before, predicted))];
 
-    /// <summary>
-    /// Returns the keys of a plan's differences, with a placeholder for the node's IP so that they match on other nodes too.
-    /// </summary>
+    /// <summary>Returns the keys of a plan's differences, with a placeholder for the node's IP so that they match other nodes.</summary>
     public static IReadOnlyList<string> Items(IEnumerable<NodeDifference> shown, string ip) => [.. shown.Select(one => Key(one, ip))];
 
     /// <summary>Describes the values that another node would lose or change, and that the first node's plan does not show.</summary>
     /// <param name="shown">The plan's <see cref="Items"/>.</param>
-    /// <param name="nodes">The control-plane nodes' names and addresses. They are ignored: installers list all in every
-    /// certificate.</param>
+    /// <param name="nodes">Control-plane node names and addresses to ignore: installers list them all in every certificate.</param>
     public static IEnumerable<string> Beyond(
         IEnumerable<NodeDifference> expected,
         string ip,
@@ -53,9 +50,7 @@ internal static partial class NodeComparison
             select $"{Difference(key, before, after)}{plan}",
         ];
 
-    /// <summary>
-    /// Whether a value can't be predicted: it is a kubelet default, or a flag with a $(VARIABLE) that the kubelet expands.
-    /// </summary>
+    /// <summary>Whether a value is unpredictable: a kubelet default, or a flag with a $(VARIABLE) that the kubelet expands.</summary>
     private static bool IsOpen(string? value) => value == NodePrediction.Default || value?.Contains("$(", StringComparison.Ordinal) == true;
 
     private static string Key(NodeDifference one, string ip) =>

@@ -27,9 +27,7 @@ internal static class NodePrediction
 
     private const int LastWithSchedulerWithoutTls = 22;
 
-    /// <summary>
-    /// The kubelet defaults that a prediction needs: those that decide its listeners, and those that installers set explicitly.
-    /// </summary>
+    /// <summary>The kubelet defaults needed for a prediction: those that decide its listeners or that installers set explicitly.</summary>
     private static readonly Dictionary<string, string> Defaults = new(StringComparer.Ordinal)
     {
         [Setting("address")] = "0.0.0.0",

@@ -68,9 +68,7 @@ internal sealed class NodeSettingsObserver(NodeServices services, string name, s
             cancellationToken
         );
 
-    /// <summary>
-    /// Whether a socket has a component's standard port. This tells the node's component from a same-named process in a pod.
-    /// </summary>
+    /// <summary>Whether a socket has a component's standard port, which tells the component from a same-named process in a pod.</summary>
     private static bool IsUsual(IPEndPoint socket) =>
         socket.Port
             is ComponentPorts.EtcdClients
@@ -81,9 +79,7 @@ internal sealed class NodeSettingsObserver(NodeServices services, string name, s
                 or ComponentPorts.Scheduler
                 or ComponentPorts.Kubelet;
 
-    /// <summary>
-    /// Replaces port 6445 with 6444 in an argument. The API server alternates between the two, and predictions assume 6444.
-    /// </summary>
+    /// <summary>Replaces port 6445 with 6444. The API server alternates between the two, and predictions assume 6444.</summary>
     private static string InFirstSlot(string word) =>
         word.Replace($"--secure-port={ApiServerPortSwitch.Second}", $"--secure-port={ApiServerPortSwitch.First}", StringComparison.Ordinal)
             .Replace($"-{ApiServerPortSwitch.Second}.log", $"-{ApiServerPortSwitch.First}.log", StringComparison.Ordinal);

@@ -22,9 +22,7 @@ internal static class CsrAndApiServiceRules
     public static DoctorCheck ApiServices { get; } =
         new("api-services", "APIServices that are not available", facts => facts.Api.ApiServices.Judge(Unavailable));
 
-    /// <summary>
-    /// Checks only each kubelet's newest request, because requests that the kubelet has abandoned stay pending for a day.
-    /// </summary>
+    /// <summary>Checks only each kubelet's newest request, because abandoned requests stay pending for a day.</summary>
     private static IEnumerable<Finding> Pending(JsonObject list, DoctorObservations facts) =>
         from request in Items(list["items"])
         let signer = $"{request["spec"]?["signerName"]}"

@@ -19,9 +19,7 @@ public sealed class DoctorRunner(NodeServices services, StaleStatusCheck stalene
     /// <summary>The deadline for this node's observations. With start-up and output, they end within five seconds.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(4);
 
-    /// <summary>
-    /// One deadline for examining all other machines, so that many nodes or a hung registry can't delay a monitoring job.
-    /// </summary>
+    /// <summary>One deadline for examining all other machines, so many nodes or a hung registry can't delay a monitoring job.</summary>
     private static readonly TimeSpan MachineLimit = TimeSpan.FromSeconds(20);
 
     /// <summary>Whether this machine is examined. An adoption has its own checks of the machines.</summary>

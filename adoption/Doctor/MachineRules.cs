@@ -4,14 +4,10 @@ using Cpctl.Api.Contract.Text;
 
 namespace Cpctl.Adoption.Doctor;
 
-/// <summary>
-/// Checks the nodes' machines. Each machine evaluates its own state, and the checks collect all machines' findings. Pure.
-/// </summary>
+/// <summary>Checks the nodes' machines. Each machine evaluates its own state, and the checks collect the findings. Pure.</summary>
 internal static class MachineRules
 {
-    /// <summary>
-    /// The preflight checks that keep their severity while the kubelet runs. Findings of other checks then become notices.
-    /// </summary>
+    /// <summary>The preflight checks that keep their severity while the kubelet runs. Other checks then yield only notices.</summary>
     private static readonly string[] AlwaysFaults = ["runtime", "swap", "clock", "disk-space"];
 
     public static DoctorCheck Kubelet { get; } = Collecting("kubelet", "A kubelet that does not run, with its last error");
@@ -86,9 +82,7 @@ internal static class MachineRules
         }
     }
 
-    /// <summary>
-    /// Whether a kubelet's error shows an expired certificate: it then looks for its bootstrap kubeconfig, which kubeadm deleted.
-    /// </summary>
+    /// <summary>Detects an expired certificate: the kubelet then looks for its bootstrap kubeconfig, which kubeadm deleted.</summary>
     private static bool IsExpired(string problem) => problem.Contains("bootstrap-kubelet.conf", StringComparison.Ordinal);
 
     private static DoctorCheck Collecting(string name, string finds) =>

@@ -72,9 +72,7 @@ internal sealed record AdoptedKubeletOverrides(JsonObject Pool, IReadOnlyList<st
             },
         };
 
-    /// <summary>
-    /// Describes numeric and boolean settings that were edited after the kubelet started. Skips 0, which selects a default.
-    /// </summary>
+    /// <summary>Describes numeric and boolean settings edited after the kubelet started. Skips 0, which selects a default.</summary>
     private static IEnumerable<string> Unread(JsonObject chosen, JsonObject? running) =>
         from field in chosen
         let used = running?[field.Key]

@@ -87,9 +87,7 @@ internal sealed class EtcdDataDirectoryAdopter(NodePaths node)
         }
     }
 
-    /// <summary>
-    /// Makes root the data's owner, unless an etcd running as another user still uses it. cpctl's etcd waits for this change.
-    /// </summary>
+    /// <summary>Makes root the data's owner, unless another user's etcd still uses the data. cpctl's etcd waits for this change.</summary>
     public void Take(IHost host)
     {
         if (Original is null)
@@ -156,9 +154,7 @@ internal sealed class EtcdDataDirectoryAdopter(NodePaths node)
             ? [.. Directory.EnumerateFileSystemEntries(directory, "*", Below).OrderBy(Directory.Exists), directory]
             : [];
 
-    /// <summary>
-    /// Copies the source directory's owner and mode to the target, creating it if needed. Does nothing if the source is missing.
-    /// </summary>
+    /// <summary>Copies the source directory's owner and mode to the target, creating it if needed. Skips a missing source.</summary>
     private static void Mirror(string source, string target)
     {
         if (!Directory.Exists(source))

@@ -32,9 +32,7 @@ internal sealed class EtcdServiceUnit(NodePaths paths, string name)
                 .FirstOrDefault()
             : null;
 
-    /// <summary>
-    /// Leaves the service running, but blocks new starts while cpctl's etcd manifest exists, so a reboot starts only one etcd.
-    /// </summary>
+    /// <summary>Leaves the service running, but blocks starts while cpctl's etcd manifest exists, so a reboot starts one etcd.</summary>
     public Task YieldAsync(CancellationToken cancellationToken) =>
         WriteAsync($"ConditionPathExistsGlob=!{paths.OnNode(paths.Manifest($"{ComponentNames.Etcd}-r*"))}", cancellationToken);
 
@@ -58,9 +56,7 @@ internal sealed class EtcdServiceUnit(NodePaths paths, string name)
         await ForgetFailureAsync(cancellationToken);
     }
 
-    /// <summary>
-    /// Kills the service to cut its stop short. The exit code is ignored: systemctl fails if the service has already stopped.
-    /// </summary>
+    /// <summary>Kills the service to cut its stop short. Ignores the exit code: systemctl fails if it has already stopped.</summary>
     public Task KillAsync(CancellationToken cancellationToken) => Systemctl(["kill", "--signal=SIGKILL", name], cancellationToken);
 
     /// <summary>Starts the service without waiting for it. cpctl's manifest of etcd must be gone.</summary>
@@ -88,9 +84,7 @@ internal sealed class EtcdServiceUnit(NodePaths paths, string name)
         await RequireAsync(["daemon-reload"], cancellationToken);
     }
 
-    /// <summary>
-    /// Clears the "failed" state that a kill leaves. The exit code is ignored: systemctl fails if the unit is already unloaded.
-    /// </summary>
+    /// <summary>Clears the "failed" state left by a kill. Ignores the exit code: systemctl fails if the unit is already unloaded.</summary>
     private Task<ProgramRunResult> ForgetFailureAsync(CancellationToken cancellationToken) =>
         Systemctl(["reset-failed", name], cancellationToken);
 

@@ -19,9 +19,7 @@ namespace Cpctl.Adoption.Nodes;
 /// </summary>
 internal sealed class KubeadmFileGenerator(NodeTaskContext work)
 {
-    /// <summary>
-    /// The path of kubeadm's configuration among the generated files. Files saved by an adoption lack it, which tells them apart.
-    /// </summary>
+    /// <summary>The path of kubeadm's configuration. Its presence tells generated files from those saved by an adoption.</summary>
     private const string Configuration = "/kubeadm.yaml";
 
     private static readonly string[] Phases = ["certs all", "kubeconfig all", "control-plane all", "etcd local"];

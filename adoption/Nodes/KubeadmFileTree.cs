@@ -124,9 +124,7 @@ internal sealed class KubeadmFileTree(NodePaths node)
             File.Delete(file);
     }
 
-    /// <summary>
-    /// Warns about a kubeconfig that <see cref="Disarm"/> keeps but nothing renews, and about an installer's renewal timer.
-    /// </summary>
+    /// <summary>Warns of a kubeconfig that <see cref="Disarm"/> keeps but nothing renews, and of an installer's renewal timer.</summary>
     public IEnumerable<string> Risks()
     {
         if (File.Exists(node.SuperAdminKubeconfig) && new UnusedFileFinder(node).Unused([node.SuperAdminKubeconfig]) is [])
@@ -156,9 +154,7 @@ internal sealed class KubeadmFileTree(NodePaths node)
         File.Exists(node.Manifest(component))
         && File.ReadAllText(node.Manifest(component)) == File.ReadAllText(LinkedManifest(component) ?? Paths.Manifest(component));
 
-    /// <summary>
-    /// Deletes the saved files after the return to kubeadm, and the links and copies that cpctl added for nonstandard paths.
-    /// </summary>
+    /// <summary>Deletes the saved files after the return to kubeadm, and cpctl's links and copies for nonstandard paths.</summary>
     public void Delete()
     {
         EtcdData.Unlink();

@@ -11,9 +11,7 @@ using Cpctl.NodeLocal.Host;
 
 namespace Cpctl.Adoption.Nodes;
 
-/// <summary>
-/// Restarts this node's etcd member for an adoption or a return to kubeadm. Finds the member by its peer URL, not its name.
-/// </summary>
+/// <summary>Restarts this node's etcd member for an adoption or a return to kubeadm. Finds the member by peer URL, not by name.</summary>
 internal sealed class LocalEtcdMemberRestarter(NodeTaskContext work, ClusterAdminAccess cluster)
 {
     /// <summary>The name of the etcd pod whose manifest the node has; null if it has none.</summary>
@@ -86,9 +84,7 @@ internal sealed class LocalEtcdMemberRestarter(NodeTaskContext work, ClusterAdmi
         await stopping;
     }
 
-    /// <summary>
-    /// Stops cpctl's etcd slowly enough that other nodes' API servers, which also use this member, can switch to another.
-    /// </summary>
+    /// <summary>Stops cpctl's etcd slowly enough for other nodes' API servers to switch from this member to another.</summary>
     /// <param name="remove">Removes the pod, after which the kubelet grants only the short grace period.</param>
     public async Task DrainAsync(Func<Task> remove, CancellationToken cancellationToken)
     {

@@ -42,9 +42,7 @@ internal sealed class NodeBeforeAfterComparer(NodeTaskContext work, ClusterAdmin
         }
     }
 
-    /// <summary>
-    /// Adds to a check's result the settings that this node would lose and that the plan, made for the first node, does not show.
-    /// </summary>
+    /// <summary>Adds to a check's result the settings that this node would lose and that the first node's plan does not show.</summary>
     public static async Task<NodeTaskResult> BeyondPlanAsync(NodeTaskContext work, NodeTaskResult check, CancellationToken token)
     {
         if (check.Problem is not null || work.Task.Plan is not { } plan || new KubeadmFileTree(work.Paths).Exists)
@@ -80,9 +78,7 @@ internal sealed class NodeBeforeAfterComparer(NodeTaskContext work, ClusterAdmin
             throw new InvalidDataException(problem);
     }
 
-    /// <summary>
-    /// Compares an ejected node with the prediction. A difference causes no rollback, because the agent and cpctl's keys are gone.
-    /// </summary>
+    /// <summary>Compares an ejected node with the prediction. It never rolls back, because the agent and cpctl's keys are gone.</summary>
     /// <returns>The differences that were not predicted; null if there are none, or if the task has not observed the node.</returns>
     public static async Task<string?> EjectedAsync(NodeTaskContext work, CancellationToken cancellationToken)
     {

@@ -29,9 +29,7 @@ internal sealed record NodeTask(string Id, NodeTaskKind Action, NodeTaskTarget N
     /// <summary>The kubelet settings of the node's pool, as JSON; null for none.</summary>
     public string? PoolKubelet { get; init; }
 
-    /// <summary>
-    /// The changes that the first node's plan showed. Set only in the check of another node, which is compared with them.
-    /// </summary>
+    /// <summary>The changes that the first node's plan showed. Set only when another node is checked against them.</summary>
     public AdoptionPlanSummary? Plan { get; init; }
 
     /// <summary>The arguments of <c>cpctl join</c> with which an adopted worker joins the cluster.</summary>

@@ -29,8 +29,6 @@ internal sealed class UnusedFileFinder(NodePaths node)
         return unused;
     }
 
-    /// <summary>
-    /// Whether the text mentions the file. Only the path's end is matched, because a container may mount the directory elsewhere.
-    /// </summary>
+    /// <summary>Whether the text mentions the file. Matches only the path's end, as a container may mount it elsewhere.</summary>
     private static bool Names(string text, string file) => text.Contains(string.Join('/', file.Split('/')[^2..]), StringComparison.Ordinal);
 }

@@ -33,14 +33,10 @@ public sealed class KubeadmCertificateRenewal(NodeServices services, TextWriter 
     /// <summary>Whether to wait until the node's API server works.</summary>
     public bool Waits { get; init; } = true;
 
-    /// <summary>
-    /// Whether other nodes are renewed next. If so, an API server that was down is not awaited: etcd's quorum may need those nodes.
-    /// </summary>
+    /// <summary>Whether other nodes are renewed next. If so, an API server that was down is not awaited: etcd may need them.</summary>
     public bool IsFirstPass { get; init; }
 
-    /// <summary>
-    /// A marker file that exists from the first write until the restarts are done, so that a rerun finishes interrupted restarts.
-    /// </summary>
+    /// <summary>A file that exists from the first write until the restarts are done, so a rerun finishes interrupted restarts.</summary>
     private string RestartMarker => services.Paths.At("run/cpctl-certificates-renewed");
 
     /// <param name="nodeName">The node that the user expects this machine to be; null for any.</param>
@@ -104,9 +100,7 @@ public sealed class KubeadmCertificateRenewal(NodeServices services, TextWriter 
         );
     }
 
-    /// <summary>
-    /// Overwrites a file with one write, padded to the old length. A separate truncation could be interrupted, leaving old text.
-    /// </summary>
+    /// <summary>Uses one write, padded to the old length. A separate truncation could be interrupted, leaving old text.</summary>
     private static void Overwrite(string path, string text)
     {
         using var file = new FileStream(path, FileMode.Open, FileAccess.Write);
@@ -147,9 +141,7 @@ public sealed class KubeadmCertificateRenewal(NodeServices services, TextWriter 
         }
     }
 
-    /// <summary>
-    /// Restarts the kubelet, then the components. That order ends crash back-offs, and proves that the kubelet can restart them.
-    /// </summary>
+    /// <summary>Restarts the kubelet before the components, which ends crash back-offs and proves that it can restart them.</summary>
     private async Task RestartAsync(KubeadmNode node, CriClient cri, CancellationToken cancellationToken)
     {
         var (control, machine) = (new KubeletServiceControl(services.Host, services.Paths), new MachineObserver(services, node));

@@ -14,9 +14,7 @@ namespace Cpctl.Adoption.Renewal;
 /// <param name="Problems">Why certificates that are due can't be renewed.</param>
 internal sealed record KubeadmCertificateRenewalPlan(IReadOnlyDictionary<string, string> Files, IReadOnlyList<string> Problems)
 {
-    /// <summary>
-    /// How long before expiry a certificate is renewed; long enough to include every certificate that doctor warns about.
-    /// </summary>
+    /// <summary>How long before expiry a certificate is renewed; long enough to cover all that the doctor command warns about.</summary>
     private static readonly TimeSpan Lead = TimeSpan.FromDays(90);
 
     /// <param name="name">The only certificate to renew, even if it is not due; null for all that are due.</param>
@@ -33,8 +31,7 @@ internal sealed record KubeadmCertificateRenewalPlan(IReadOnlyDictionary<string,
         {
             try
             {
-                // Renew a kubelet's certificate only once it has expired. Until then the kubelet renews it, with the cluster's chosen
-                // lifetime.
+                // Renew a kubelet's certificate only if expired. Until then the kubelet renews it, with the cluster's chosen lifetime.
                 Renew(file.Path, file.Renewer == CertificateRenewer.Kubelet ? now : now + Lead);
             }
             catch (Exception e) when (e is IOException or CryptographicException or FormatException or YamlFormatException)
