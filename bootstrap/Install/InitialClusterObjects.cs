@@ -188,8 +188,7 @@ internal sealed class InitialClusterObjects(InstallContext installation, ApiStar
         CreateAsync(ResourceTypes.Namespaces, new Namespace { Metadata = new ObjectMeta { Name = name } }, cancellationToken);
 
     private Task<bool> CreateAsync<T>(ResourceType<T> type, T wanted, CancellationToken cancellationToken)
-        where T : class, IKubeObject =>
-        persistence.TryAsync(() => Api.TryCreateAsync(type, wanted, cancellationToken), cancellationToken);
+        where T : class, IKubeObject => persistence.TryAsync(() => Api.TryCreateAsync(type, wanted, cancellationToken), cancellationToken);
 
     private static string ServedPath(JsonObject definition)
     {
