@@ -143,8 +143,7 @@ internal sealed class ActiveAgent : IDisposable
                 .. Role.Watches.Select(watch => watch(stop.Token)),
             ]);
 
-            // Stop the agent as soon as any task ends, rather than run without it. Only the main loop and the watches can end without an
-            // error.
+            // Stop the agent as soon as any task ends, rather than run without it. Only the main loop and watches can end without an error.
             await await Task.WhenAny(all);
         }
         finally

@@ -7,9 +7,7 @@ namespace Cpctl.KubeClient;
 /// <summary>Serializes values for JSON merge patches.</summary>
 public static class MergePatchValue
 {
-    /// <summary>
-    /// Builds a merge patch that replaces a whole record. Absent properties are set to null, or the patch would keep them.
-    /// </summary>
+    /// <summary>Builds a merge patch that replaces a whole record. Absent properties are set to null, or they would be kept.</summary>
     public static JsonNode Whole<T>(T value, JsonTypeInfo<T> type)
         where T : class
     {

@@ -62,8 +62,7 @@ public sealed class FileRepair(NodePaths paths, TimeProvider time, Action<string
     }
 
     /// <summary>
-    /// Updates the spare copy of an intact file, or restores a missing or damaged file from that copy. A damaged file without a copy is
-    /// left as it is.
+    /// Updates the spare copy of an intact file, or restores a missing or damaged file from it. Leaves a damaged file that has no copy.
     /// </summary>
     /// <param name="file">Returns the file's path, given either the node's paths or the paths of the spare copies.</param>
     /// <param name="load">Reads the file from either set of paths.</param>

@@ -6,17 +6,14 @@ using Grpc.Net.Client;
 namespace Cpctl.NodeLocal;
 
 /// <summary>
-/// Gives a process access to its machine's IP addresses, disk syncs and gRPC channels. The default uses the real machine; simulations use a
-/// subclass.
+/// Gives a process access to its machine's IP addresses, disk syncs and gRPC channels. Simulations replace it with a subclass.
 /// </summary>
 public abstract class HostPlatform
 {
     private static readonly HostPlatform Real = new RealHostPlatform();
     private static readonly AsyncLocal<HostPlatform?> Ambient = new();
 
-    /// <summary>
-    /// The platform that the calling code uses: the real one, unless a simulation has set another for this async context.
-    /// </summary>
+    /// <summary>The real platform, unless a simulation has set another for this async context.</summary>
     public static HostPlatform Current
     {
         get => Ambient.Value ?? Real;
@@ -30,8 +27,7 @@ public abstract class HostPlatform
     public virtual IPAddress? AddressBeside(IPAddress first, AddressFamily family) => DualStackAddress.Beside(first, family);
 
     /// <summary>
-    /// Returns the source address of the route to a destination; null without a route. It finds the address by connecting a UDP socket,
-    /// which sends no packet.
+    /// Returns the source address of the route to a destination; null without a route. It connects a UDP socket, which sends no packet.
     /// </summary>
     public virtual IPAddress? SourceTowards(IPAddress destination)
     {

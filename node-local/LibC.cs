@@ -54,9 +54,7 @@ internal static partial class LibC
     /// <summary>rename(2). Returns 0 or the errno, so that callers can tell "another file system" from a failure.</summary>
     internal static int Rename(string from, string to) => RenameNative(from, to) == 0 ? 0 : Marshal.GetLastPInvokeError();
 
-    /// <summary>
-    /// Changes the owner to root:root. Does nothing without root, because <c>cpctl render</c> and tests may run as any user.
-    /// </summary>
+    /// <summary>Changes the owner to root:root. Does nothing without root, as <c>cpctl render</c> and tests may run as any user.</summary>
     internal static void GiveToRoot(string path) => GiveTo(path, 0);
 
     /// <summary>Changes the owner to a user and the group with the same id when running as root. Does not follow links.</summary>

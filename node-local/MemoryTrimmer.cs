@@ -7,8 +7,7 @@ namespace Cpctl.NodeLocal;
 public sealed class MemoryTrimmer : IDisposable
 {
     /// <summary>
-    /// The memory growth in bytes that triggers a trim. It exceeds the size of the GC's young generations in an idle process, because
-    /// trimming them gains nothing.
+    /// The memory growth in bytes that triggers a trim. It exceeds the GC's idle young generations, because trimming them gains nothing.
     /// </summary>
     private const long WorthReturning = 6 << 20;
 

@@ -32,8 +32,7 @@ public sealed class NodeFileArchiver(string directory, TimeProvider time)
     /// resort, if there is space, the source is copied, verified and then removed.
     /// </summary>
     /// <param name="name">The name in the archive; the source's own name when null.</param>
-    /// <param name="beside">A second archive directory, on the source's file system. It may be inside the source, and then stays
-    /// there.</param>
+    /// <param name="beside">A second archive directory, on the source's file system. If inside the source, it stays there.</param>
     /// <returns>The new path, or null if there was nothing to move.</returns>
     /// <exception cref="IOException">The move did not complete. Nothing is lost, and repeating the call resumes it.</exception>
     public string? Move(string source, string? name = null, string? beside = null)

@@ -59,9 +59,7 @@ public sealed class NodePaths
     public string SignersDirectory => At("var/lib/cpctl/signers");
     public string SignersFile => At("var/lib/cpctl/signers/signers.json");
 
-    /// <summary>
-    /// The backup copy of the CA keys. Unlike other backup copies it is beside the original, to keep all keys in one directory.
-    /// </summary>
+    /// <summary>The backup copy of the CA keys. Unlike other copies it is beside the original, to keep all keys in one directory.</summary>
     public string SpareSignersFile => At("var/lib/cpctl/signers/signers.spare.json");
     public string SealingKeyFile => At("var/lib/cpctl/signers/sealing.key");
     public string ClusterSigningCertificate => At("var/lib/cpctl/signers/cluster-ca.crt");
@@ -141,9 +139,7 @@ public sealed class NodePaths
     /// </summary>
     public string KubeadmFilesDirectory => At("var/lib/cpctl/kubeadm");
 
-    /// <summary>
-    /// The working directory of <c>cpctl adopt</c> and <c>cpctl eject</c>, with this node's task, its result and the cpctl binary.
-    /// </summary>
+    /// <summary>The working directory of <c>cpctl adopt</c> and <c>cpctl eject</c>: holds the task, its result and the binary.</summary>
     public string NodeTaskDirectory => At("var/lib/cpctl/task");
 
     public string LocksDirectory => At("var/lib/cpctl/locks");

@@ -7,9 +7,7 @@ namespace Cpctl.NodeLocal;
 /// <param name="file">Written mostly sequentially. The caller keeps ownership.</param>
 public sealed class WritebackStream(FileStream file) : Stream
 {
-    /// <summary>
-    /// The bytes per writeback. A concurrent fsync waits for a running writeback: about 3 ms at this size, 12 ms at 8 MiB.
-    /// </summary>
+    /// <summary>The bytes per writeback. A concurrent fsync waits for the writeback: about 3 ms at this size, 12 ms at 8 MiB.</summary>
     private const int Part = 512 << 10;
 
     private long _begun;

@@ -43,8 +43,7 @@ internal sealed class EtcdMemberFiles(NodePaths paths, NodeIdentity node, TimePr
     /// Writes membership.json, which records this node's etcd member and cluster ids. Uses the ids stored in the data directory if that
     /// member still exists, and otherwise this node's entry in the member list.
     /// </summary>
-    /// <param name="room">The other members' temporarily raised quota. Without it, this member would raise a cluster-wide NOSPACE
-    /// alarm.</param>
+    /// <param name="room">The other members' temporary quota. Without it, this member would raise a cluster-wide NOSPACE alarm.</param>
     /// <exception cref="InvalidOperationException">The cluster has no member for this node.</exception>
     public void WriteIdentity(ClusterView view, long epoch, long? room = null)
     {

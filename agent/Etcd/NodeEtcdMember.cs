@@ -157,9 +157,7 @@ internal sealed class NodeEtcdMember : INodeEtcdMember, IDisposable
         }
     }
 
-    /// <summary>
-    /// Reports a temporarily raised quota as a notice. Returns the quota to restart with: 0 for the spec's, null for no restart.
-    /// </summary>
+    /// <summary>Reports a temporary quota as a notice. Returns the quota to restart with: 0 for the spec's, null for no restart.</summary>
     private long? RestartWithRoom(ulong member, long? recorded)
     {
         var quota = _hints.QuotaBytes;

@@ -29,9 +29,7 @@ public sealed partial class EvictedNodesRestorer(
             file.Write(listed);
     }
 
-    /// <summary>
-    /// Returns the evicted nodes to restore. Skips a missing entry whose keys have all been rotated, as users may delete those.
-    /// </summary>
+    /// <summary>Returns the evicted nodes to restore. Skips an entry whose keys have all been rotated, as users may delete those.</summary>
     /// <param name="listed">The list in the API; null when it is missing, so that every entry is restored.</param>
     /// <param name="copied">The list as this node last saw it.</param>
     internal static IReadOnlyList<EvictedNode> Lost(IReadOnlyList<EvictedNode>? listed, IReadOnlyList<EvictedNode> copied) =>

@@ -67,9 +67,7 @@ internal sealed class MachineHealthCheck(
 
     public void End() => manifests.Remove(PodName);
 
-    /// <summary>
-    /// Returns <paramref name="problem"/> if set; otherwise a reason to wait until the node has been healthy long enough, or null.
-    /// </summary>
+    /// <summary>Returns the given problem, if any; else a reason to wait until the node has been healthy long enough, or null.</summary>
     private string? Unsteady(string? problem, NodeObservation node, long trial)
     {
         if (problem is not null)

@@ -115,8 +115,7 @@ internal sealed class NodeObserver(
         CancellationToken cancellationToken
     )
     {
-        // Don't query etcd before its first manifest is written: the temporary etcd blocks until it has a leader, which would delay the
-        // pod.
+        // Don't query etcd before its first manifest is written: the temporary etcd blocks until it has a leader, delaying the pod.
         var isPodDue =
             EtcdSteps.LacksFirstPod(node)
             && !File.Exists(parts.Paths.MembershipFile)

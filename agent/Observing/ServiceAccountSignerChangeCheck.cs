@@ -22,9 +22,7 @@ internal sealed class ServiceAccountSignerChangeCheck(
 {
     private const string SignerFlag = "--service-account-signing-endpoint=";
 
-    /// <summary>
-    /// The service account whose tokens are tested. It exists in every namespace, and has no permissions in the one used here.
-    /// </summary>
+    /// <summary>The service account whose tokens are tested. Every namespace has it; in the one used here it has no permissions.</summary>
     private const string Account = "default";
 
     /// <param name="manifests">Reads the node's manifests.</param>

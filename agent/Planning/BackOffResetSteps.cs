@@ -15,9 +15,7 @@ internal static class BackOffResetSteps
     /// </summary>
     internal static readonly TimeSpan Longest = TimeSpan.FromSeconds(30);
 
-    /// <summary>
-    /// The components that exit when no API server answers. They are reset together, so that one that stays down blocks no other.
-    /// </summary>
+    /// <summary>The components that exit when no API server answers. They are reset together, so a broken one blocks no other.</summary>
     private static readonly string[] Clients = [ComponentNames.ControllerManager, ComponentNames.Scheduler, ComponentNames.Operator];
 
     /// <summary>

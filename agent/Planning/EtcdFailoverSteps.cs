@@ -9,8 +9,7 @@ namespace Cpctl.Agent.Planning;
 /// </summary>
 internal static class EtcdFailoverSteps
 {
-    /// <returns>The step that redirects the API server to another etcd; null if it already is, or there is no API server or other
-    /// voter.</returns>
+    /// <returns>The step that redirects the API server to another etcd; null if done, or there is no API server or other voter.</returns>
     public static ApplyStep? Open(NodeObservation node) =>
         node.Failover != EtcdFailoverState.Open && node.Etcd.Backends.Count > 0 && node.HasLiveRunOf(ComponentNames.ApiServer)
             ? new ApplyStep.OpenFailover(node.Etcd.Backends)

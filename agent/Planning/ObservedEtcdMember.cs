@@ -30,9 +30,7 @@ internal sealed record ObservedEtcdMember
     /// <summary>Whether the members in membership.json differ from the live list, so that etcd would refuse a first start.</summary>
     public bool IdentityIsStale { get; init; }
 
-    /// <summary>
-    /// Why etcd or its launcher (cpctl's wrapper) last refused to start with the data, since membership.json was written.
-    /// </summary>
+    /// <summary>Why etcd or cpctl's launcher for it last refused to start with the data, since membership.json was written.</summary>
     public EtcdStartRefusal Refusal { get; init; }
 
     /// <summary>The log line in which etcd reported damaged data.</summary>
@@ -65,9 +63,7 @@ internal sealed record ObservedEtcdMember
     /// <summary>Whether this etcd member may stop now without endangering the quorum.</summary>
     public GateDecision Gate { get; init; } = GateDecision.Refuse("not asked");
 
-    /// <summary>
-    /// The temporarily raised quota with which this member must restart now: 0 for the spec's quota, null if no restart is due.
-    /// </summary>
+    /// <summary>The temporary quota with which this member must restart now: 0 for the spec's quota, null if no restart is due.</summary>
     public long? RestartWithRoom { get; init; }
 
     /// <summary>Whether a NOSPACE alarm is raised.</summary>
@@ -110,9 +106,7 @@ internal enum EtcdMemberListState
     /// <summary>This node's peer URL is listed for a member that has never started, so this node may start it.</summary>
     Invited,
 
-    /// <summary>
-    /// This node's peer URL is listed for a member that has already started, but this node does not have that member's id.
-    /// </summary>
+    /// <summary>This node's peer URL belongs to a member that has already started, but this node lacks that member's id.</summary>
     Foreign,
 
     /// <summary>

@@ -17,9 +17,7 @@ internal abstract class AgentHost
     private static readonly AsyncLocal<AgentHost?> Ambient = new();
     private static readonly AgentHost Real = new LinuxOperatingSystem();
 
-    /// <summary>
-    /// The AgentHost of the current async flow. It is ambient, not injected, because the installers use the agent's classes too.
-    /// </summary>
+    /// <summary>The current async flow's host. It is ambient, not injected, because the installers use the agent's classes too.</summary>
     public static AgentHost Current
     {
         get => Ambient.Value ?? Real;

@@ -19,9 +19,7 @@ public static class CniConfiguration
     /// </summary>
     internal const string Closed = $$"""{ "cniVersion": "0.4.0", "name": "{{Network}}", "plugins": [{{PortMap}}] }""";
 
-    /// <summary>
-    /// The file's name. containerd uses the first file in name order; this one sorts after other CNI plugins' and before Podman's.
-    /// </summary>
+    /// <summary>containerd uses the first file in name order. This name sorts after other CNI plugins' files and before Podman's.</summary>
     private const string FileName = "20-cpctl.conflist";
 
     private const string PortMap = """{ "type": "portmap", "capabilities": { "portMappings": true } }""";

@@ -55,8 +55,7 @@ internal sealed class PodNetworkController(
 
         if (spec.PodNetwork is not { } network)
         {
-            // Remove the network only if the last good revision has none too: the new settings may be rolled back, or their file be
-            // damaged.
+            // Remove the network only if the last good revision has none too: new settings may be rolled back, or their file be damaged.
             if (setup.IsInstalled && committed() is { PodNetwork: null })
                 await setup.StopPodsAndRemoveAsync(cancellationToken);
             return Interval;

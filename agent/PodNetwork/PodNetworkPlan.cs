@@ -106,9 +106,7 @@ internal sealed record PodNetworkPlan(
         }
     }
 
-    /// <summary>
-    /// Orders subnets by family and address. Overlapping subnets compare equal, so a sorted set holds only disjoint ones.
-    /// </summary>
+    /// <summary>Orders subnets by family and address. Overlapping ones compare equal, so a sorted set holds only disjoint ones.</summary>
     private static int Compare(IPNetwork one, IPNetwork other) =>
         Covers(one, other) || Covers(other, one) ? 0
         : one.BaseAddress.AddressFamily != other.BaseAddress.AddressFamily ? one.BaseAddress.AddressFamily - other.BaseAddress.AddressFamily

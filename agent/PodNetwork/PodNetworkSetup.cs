@@ -106,9 +106,7 @@ public sealed class PodNetworkSetup(NodePaths paths, ICri cri, TimeProvider time
 
     private static string FamilyOf(IPNetwork subnet) => subnet.BaseAddress.AddressFamily == AddressFamily.InterNetwork ? "ip" : "ip6";
 
-    /// <summary>
-    /// Whether a CNI configuration names subnets other than the plan's. False for a merely damaged file, which must not stop pods.
-    /// </summary>
+    /// <summary>Whether a CNI configuration names subnets other than the plan's. False if merely damaged, so pods keep running.</summary>
     private static bool IsForOtherSubnets(string configuration, PodNetworkPlan plan) =>
         configuration.Contains("\"routes\"", StringComparison.Ordinal)
         && plan.OwnSubnets.Any(subnet => !configuration.Contains($"\"{subnet}\"", StringComparison.Ordinal));

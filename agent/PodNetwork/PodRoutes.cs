@@ -7,9 +7,7 @@ namespace Cpctl.Agent.PodNetwork;
 /// <summary>Writes routes, and the VXLAN interface with its peers, to the kernel.</summary>
 internal sealed class PodRoutes : IPodRoutes
 {
-    /// <summary>
-    /// The VXLAN interface's name. Preflight configures NetworkManager to ignore interfaces whose names begin with "cni".
-    /// </summary>
+    /// <summary>The VXLAN interface's name. Preflight configures NetworkManager to ignore interfaces named "cni*".</summary>
     public const string Interface = "cni-cpctl";
 
     /// <summary>The peer routes that this process has written. The kernel's route list does not show a tunnel's remote address.</summary>

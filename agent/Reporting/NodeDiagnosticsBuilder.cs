@@ -10,9 +10,7 @@ namespace Cpctl.Agent.Reporting;
 /// </summary>
 internal static class NodeDiagnosticsBuilder
 {
-    /// <summary>
-    /// The maximum number of failures that a process reports. The oldest are kept, because they often cause the later ones.
-    /// </summary>
+    /// <summary>The maximum number of failures that a process reports. The oldest are kept, as they often cause the later ones.</summary>
     private const int MostFailures = 5;
 
     /// <param name="age">The time since the observation; null if there was none.</param>

@@ -57,9 +57,7 @@ internal static class StatusMergePatchBuilder
         return new JsonObject { ["status"] = patch };
     }
 
-    /// <summary>
-    /// Serializes the status without its heartbeat and ever-growing values. A change in this text triggers a report at once.
-    /// </summary>
+    /// <summary>Serializes the status without its heartbeat and ever-growing values. A change in it triggers a report at once.</summary>
     public static string SignificantFields(ControlPlaneNodeStatus status) =>
         JsonSerializer.Serialize(
             status with

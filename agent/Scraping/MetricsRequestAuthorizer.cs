@@ -12,9 +12,7 @@ namespace Cpctl.Agent.Scraping;
 /// </summary>
 internal sealed class MetricsRequestAuthorizer(IAccessReviewClient reviews, TimeProvider time)
 {
-    /// <summary>
-    /// How long a successful access review is cached. Denials are not cached, so a newly granted role takes effect at once.
-    /// </summary>
+    /// <summary>How long a successful access review is cached. Denials are not, so a newly granted role takes effect at once.</summary>
     private static readonly TimeSpan Remembered = TimeSpan.FromMinutes(1);
 
     private static readonly TimeSpan ReviewLimit = TimeSpan.FromSeconds(5);

@@ -40,18 +40,14 @@ internal static class ApiPortRewriteRules
 
     private static string Replies(int slot) => $"tcp sport {slot} tcp sport set {Port}";
 
-    /// <summary>
-    /// Builds the rules that send new connections to the given port. Untracked packets, which have no conntrack label, go there too.
-    /// </summary>
+    /// <summary>Builds the rules that send new connections, and untracked packets (which have no conntrack label), to the port.</summary>
     private static string[] NewConnections(int slot) =>
         [
             $"tcp dport {Port} ct state new ct label set {Label(slot)} tcp dport set {slot}",
             $"tcp dport {Port} ct state untracked tcp dport set {slot}",
         ];
 
-    /// <summary>
-    /// Builds the rules that keep open connections on the given port, and drop direct ones, which would bypass filters for 6443.
-    /// </summary>
+    /// <summary>Builds the rules that keep open connections on the port and drop direct ones, which would bypass 6443's filters.</summary>
     private static string[] OpenConnections(int slot) =>
         [
             $"tcp dport {slot} tcp flags & (syn | ack) == syn drop",

@@ -11,9 +11,7 @@ public interface IApiServerPortSwitch
     /// <exception cref="NftablesException">nft could not be run or refused.</exception>
     Task<int?> CurrentAsync(CancellationToken cancellationToken);
 
-    /// <summary>
-    /// Atomically redirects new connections to port <paramref name="slot"/>; established ones are not affected. Idempotent.
-    /// </summary>
+    /// <summary>Atomically redirects new connections to the given port; established ones are not affected. Idempotent.</summary>
     /// <returns>False if the redirect already pointed to that port.</returns>
     /// <exception cref="NftablesException">nft could not be run or refused; the old redirect still holds.</exception>
     Task<bool> RedirectAsync(int slot, CancellationToken cancellationToken);

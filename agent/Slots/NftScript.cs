@@ -16,11 +16,10 @@ internal static partial class NftScript
     private static string ApiServerPorts => $"{ComponentPorts.ApiServer}-{ApiServerPortSwitch.Second}";
 
     /// <summary>
-    /// The nft script that redirects the API port to the port on which the API server listens (slot). It replaces the whole table in one
-    /// transaction, and declares the table first so that deleting it can't fail. "prerouting" handles incoming connections, "output" the
-    /// node's own, and "fib" excludes connections to port 6443 of other hosts, such as the load balancer. Both chains run before
-    /// kube-proxy's rules (priority -100). They exist even when empty, because the kernel needs them to keep translating established
-    /// connections.
+    /// The nft script that redirects the API port to the API server's own port (slot). It replaces the whole table in one transaction, and
+    /// declares it first so that deleting it can't fail. "prerouting" handles incoming connections, "output" the node's own, and "fib"
+    /// excludes connections to port 6443 of other hosts, such as the load balancer. Both chains run before kube-proxy's (priority -100),
+    /// and exist even when empty, because the kernel needs them to keep translating established connections.
     /// </summary>
     /// <param name="slot">The API server port for new connections; null leaves them to whatever listens on the API port itself.</param>
     /// <param name="rewritten">The API server ports that are reached by <see cref="ApiPortRewriteRules"/> instead of NAT.</param>

@@ -24,9 +24,7 @@ internal sealed record AgentState
     /// <summary>The last revision that this node committed, that is, applied and found to work.</summary>
     public long? LastGood { get; init; }
 
-    /// <summary>
-    /// The revision committed before <see cref="LastGood"/>; null if none is known, or the node has rolled back to that revision.
-    /// </summary>
+    /// <summary>The revision committed before <see cref="LastGood"/>; null if none is known, or the node has rolled back to it.</summary>
     public long? Previous { get; init; }
 
     /// <summary>True from the commit of <see cref="LastGood"/> until a Lease renewal shows that operators can elect a leader.</summary>

@@ -18,9 +18,7 @@ public static class FirstRevisionSeeder
         new AgentStateStore(paths).Update(state => state with { Desired = revision.Number });
     }
 
-    /// <summary>
-    /// Saves the kubelet settings of a worker's NodePool, so that its agent applies them even before the API has answered.
-    /// </summary>
+    /// <summary>Saves the kubelet settings of a worker's NodePool, so that its agent applies them even before the API answers.</summary>
     public static void AssignPool(string settings, NodePaths paths) =>
         new AgentStateStore(paths).Update(state => state with { PoolKubelet = settings });
 }

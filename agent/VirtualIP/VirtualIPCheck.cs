@@ -35,8 +35,7 @@ internal sealed class VirtualIPCheck(
             if (address.Locate() is { } problem)
                 return new(problem, IsFinal: !isApplied);
 
-            // Don't probe a cluster's first virtual IP before it is applied: no working address is at risk, and the agent lacks the
-            // privilege.
+            // Don't probe a cluster's first virtual IP until applied: no working address is at risk, and the agent lacks the privilege.
             var isKept = from?.Address.Split(',').Contains(text, StringComparer.Ordinal) == true;
             if ((!isApplied && (from is null || isKept)) || await answers(text, cancellationToken))
                 continue;

@@ -211,8 +211,7 @@ public sealed class VirtualIPController(
         }
         catch (EtcdException e) when (e.IsNoSpace)
         {
-            // etcd is full. Back off, so that if space frees up briefly, the virtual IP's holder can renew before this node tries to take
-            // over.
+            // etcd is full. Back off, so that if space frees up briefly, the virtual IP's holder renews before this node tries a takeover.
             return Idle;
         }
     }

@@ -12,16 +12,12 @@ internal sealed class VirtualIPLease(EtcdClientPool pool, Func<IEnumerable<strin
     /// <summary>The etcd key of the virtual IP's record. It is outside the API server's prefix.</summary>
     private const string Key = WellKnownEtcdKeys.VirtualAddress;
 
-    /// <summary>
-    /// The suffix with which a node marks the record for takeover. It follows the holder's name, which can't contain a space.
-    /// </summary>
+    /// <summary>The suffix that marks the record for takeover. It follows the holder's name, which can't contain a space.</summary>
     private const string Challenged = " challenged";
 
     private int _failures;
 
-    /// <summary>
-    /// The timeouts of etcd requests for the virtual IP's record. A slower renewal would come too late to keep the address.
-    /// </summary>
+    /// <summary>The timeouts of etcd requests for the virtual IP's record. A slower renewal is too late to keep the address.</summary>
     public static EtcdTimeouts Deadlines { get; } =
         new()
         {

@@ -151,8 +151,7 @@ internal sealed class WorkerAgentClusterClient : IAgentApi
         catch (KubernetesApiException e) when (e.IsNotFound || e.Status == HttpStatusCode.Forbidden)
         {
             await _client.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
-            // On NotFound, stop waiting for a NodePool's registry settings: a node without an object has no pool. After Forbidden, it may
-            // have one.
+            // On NotFound, stop waiting for a NodePool's registry settings: the node has no pool. After Forbidden, it may still have one.
             if (e.IsNotFound)
                 UpdatePoolRegistries(_poolRegistries);
         }
@@ -226,8 +225,7 @@ internal sealed class WorkerAgentClusterClient : IAgentApi
         _renderedFor = _capabilities();
         var last = Staged(_memory.State.Desired) ?? (_memory.State.Desired is null ? null : _latest) ?? Staged(_memory.State.LastGood);
 
-        // Don't render the worker's files yet if the agent's state was rebuilt: it lacks the pool's settings until a status patch is
-        // answered.
+        // Don't render the worker's files yet if the agent's state was rebuilt: it lacks the pool's settings until a status patch returns.
         if (last is not null && (!IsProven(controlPlane) || (_memory.State.IsRebuilt == true && Assigned is null)))
             return;
 

@@ -57,8 +57,7 @@ public static class KubeletSettings
     {
         var kept = WithLocalHealth(fields)?.DeepClone().AsObject();
 
-        // Drop both "uninitialized" taints: nothing would remove Cluster API's from a Node that registers again, and the kubelet adds the
-        // cloud provider's by itself.
+        // Drop the "uninitialized" taints: nothing would remove Cluster API's from a re-registered Node, and the kubelet adds the cloud's.
         if (kept?["registerWithTaints"] is JsonArray taints && taints.RemoveAll(IsUninitialized) > 0 && taints.Count == 0)
             kept.Remove("registerWithTaints");
         return kept;

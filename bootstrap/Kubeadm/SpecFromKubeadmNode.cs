@@ -177,8 +177,7 @@ public sealed record SpecFromKubeadmNode(JsonObject Fields, IReadOnlyList<string
             );
         }
 
-        // If the certificate lists localhost, keep this node's name and address in certSANs: such installers put every node into every
-        // certificate, so the other nodes need them too.
+        // Keep this node's name and address in certSANs if localhost is listed: such installers put every node into every certificate.
         string?[] listed = inPlace && names.Contains("localhost", StringComparer.Ordinal) ? [node.Name, own] : [];
 
         // Unless the endpoint is carried over, keep the old node's address in certSANs: users may route that address to the new machine.

@@ -35,10 +35,7 @@ public sealed record SystemdEtcdMember(string Unit, string Version, string User)
     /// <summary>The certificate that the unit's environment names for etcdctl; null for none.</summary>
     internal string? EtcdctlCertificate { get; private init; }
 
-    /// <summary>
-    /// If etcd runs as a service, and so has no image, makes the spec use the image etcd:X.Y.Z (without the usual "-0" suffix) if the node
-    /// already has that image.
-    /// </summary>
+    /// <summary>If etcd runs as a service, makes the spec use the image etcd:X.Y.Z (no "-0" suffix) if the node already has it.</summary>
     public static async Task<JsonObject> WithLoadedImageAsync(
         KubeadmNode node,
         JsonObject fields,

@@ -32,10 +32,7 @@ public sealed record ControlPlaneInSnapshot(ControlPlane ControlPlane, IReadOnly
     /// </summary>
     public ControlPlaneSpec WrittenSpec { get; init; } = ControlPlane.Spec;
 
-    /// <summary>
-    /// Whether a new spec.version was still blocked by its rehearsal (a test on copied data). If so, ControlPlane.Spec and WrittenSpec both
-    /// have the old version, which the nodes ran.
-    /// </summary>
+    /// <summary>Whether a new spec.version was still blocked by its upgrade rehearsal. If so, both specs have the old version.</summary>
     public bool WasHeld { get; init; }
 
     /// <summary>The number of current etcd keys in the snapshot, and the total size of their keys and values.</summary>
@@ -77,10 +74,7 @@ public sealed record ControlPlaneInSnapshot(ControlPlane ControlPlane, IReadOnly
         return seen.ToFacts();
     }
 
-    /// <summary>
-    /// Sets a trial (a reversible minor upgrade) back to Running if its commit, which makes the upgrade final, had not reached every node.
-    /// The backup that cpctl takes just before rolling out a commit is in this state.
-    /// </summary>
+    /// <summary>Sets an upgrade trial back to Running if its commit had not reached every node, as in the pre-commit backup.</summary>
     private static ControlPlane BeforeCommit(ControlPlane stored) =>
         stored.Status is { Upgrade: { Trial: { Phase: TrialPhases.Committing } trial } upgrade } status && status.Version == trial.From
             ? stored with
@@ -89,10 +83,7 @@ public sealed record ControlPlaneInSnapshot(ControlPlane ControlPlane, IReadOnly
             }
             : stored;
 
-    /// <summary>
-    /// Reverts a new spec.version that no node has run, because it was still blocked by its rehearsal (a test on copied data). Returns null
-    /// if there is no such change.
-    /// </summary>
+    /// <summary>Reverts a new spec.version that no node has run because its upgrade rehearsal blocked it; null if there is none.</summary>
     private static ControlPlane? BeforeHeldEdit(ControlPlane stored)
     {
         var spec = stored.Spec;

@@ -6,9 +6,8 @@ using Cpctl.StaticPods.Rendering;
 namespace Cpctl.Cluster.KubeProxy;
 
 /// <summary>
-/// The period for which a node's agent has reported that its local endpoint (the loopback API proxy) is down. kube-proxy has one
-/// configuration for all nodes, and a change restarts it everywhere, so a brief outage on one node, such as an agent restart, must not
-/// change it. Pure.
+/// How long a node's agent has reported that its local endpoint (the loopback API proxy) is down. All nodes share kube-proxy's
+/// configuration, and a change restarts it everywhere, so one node's brief outage, such as an agent restart, must not change it. Pure.
 /// </summary>
 /// <param name="Since">The time of the first such report.</param>
 /// <param name="Last">The time of the latest such report, on the same clock.</param>

@@ -139,8 +139,7 @@ public sealed partial class CpctlObjectsController(
     }
 
     /// <summary>
-    /// Adds this node's encrypted copy of the cluster's keys to the Secret that stores them, if the Secret was recreated without it. Each
-    /// node must do so itself, because no other node has its encryption key.
+    /// Adds this node's encrypted copy of the cluster's keys to their Secret if it was recreated. No other node has the encryption key.
     /// </summary>
     internal async Task EnsureOwnBoxAsync(CancellationToken cancellationToken)
     {

@@ -25,9 +25,7 @@ internal sealed record RoleChangePlannerInputs
     /// <summary>The nodes that the operator abandoned in the last 24 hours, because they were lost or their promotion failed.</summary>
     public IReadOnlyList<ReplacedNode> Replaced { get; init; } = [];
 
-    /// <summary>
-    /// For each node, how long both its agent and its etcd member have been silent, from <see cref="NodeLossTimers"/>.
-    /// </summary>
+    /// <summary>For each node, how long both its agent and its etcd member have been silent (<see cref="NodeLossTimers"/>).</summary>
     public IReadOnlyDictionary<string, TimeSpan> LostFor { get; init; } = new Dictionary<string, TimeSpan>(StringComparer.Ordinal);
 
     public IReadOnlyDictionary<string, TimeSpan> PromotingFor { get; init; } = new Dictionary<string, TimeSpan>(StringComparer.Ordinal);

@@ -3,10 +3,7 @@ using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Etcd.Maintenance;
 
-/// <summary>
-/// Polls etcd's temporary quota requests, which are stored as roles. Listing roles writes to every member's raft log, so a cluster without
-/// a request or an alarm is polled rarely.
-/// </summary>
+/// <summary>Polls quota requests (etcd roles), but rarely without a request or alarm: listing roles writes to every raft log.</summary>
 public sealed class TemporaryQuotaPoller(EtcdClientPool pool, TimeProvider time)
 {
     private static readonly TimeSpan IntervalAtRest = TimeSpan.FromSeconds(30);

@@ -86,10 +86,7 @@ public sealed record TemporaryQuotaState(ClusterView View, IReadOnlyList<RoomReq
         return size + Math.Max(size / 4, LeastGrowth);
     }
 
-    /// <summary>
-    /// The request that a restored member with a temporary quota must store, so that joining members use that quota too. A restore drops
-    /// all stored requests. Null if no request is missing.
-    /// </summary>
+    /// <summary>The quota request to store again after a restore dropped it, so that joining members use it too; null if none.</summary>
     public RoomRequest? MissingRequest(ulong member, long ownQuota, DateTimeOffset now) =>
         Request is null
         && View.Voters.Count() == 1

@@ -61,10 +61,7 @@ internal sealed class DatabaseGrowthMonitor(Func<EtcdGrowthStatus?, Cancellation
             Namespace = top is null or { Namespace: "-" } ? "" : top.Namespace,
         };
 
-    /// <summary>
-    /// Whether the status needs an update. A new predicted time counts only if it moved by over a minute and by over a quarter of the
-    /// remaining time.
-    /// </summary>
+    /// <summary>Whether the status needs an update. A predicted time must move by over a minute and a quarter of the time left.</summary>
     private static bool IsNews(EtcdGrowthStatus? growth, EtcdGrowthStatus? published, DateTimeOffset now) =>
         growth is { FullAt: { } after } && published is { FullAt: { } before }
             ? growth with { FullAt = before } != published

@@ -61,10 +61,7 @@ public sealed record WriterResourceUsage(string Writer, string Resource, string 
 /// <param name="AddedBytes">The net growth of the live objects, which compaction can't free.</param>
 public sealed record UsageSinceCompaction(long Seconds, long WrittenBytes, long AddedBytes)
 {
-    /// <summary>
-    /// Estimates the seconds until the free space is used up; null if it never is. Uses the rate of all writes if they would fill the space
-    /// before a compaction frees them, and otherwise the rate of net growth.
-    /// </summary>
+    /// <summary>Uses the rate of all writes if they would fill the space before a compaction frees them, else that of net growth.</summary>
     internal long? SecondsToFill(long room)
     {
         var untilCompaction = (double)WrittenBytes / Seconds * (EtcdUsage.LongestHistory.TotalSeconds - Seconds);

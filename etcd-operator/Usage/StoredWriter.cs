@@ -4,8 +4,7 @@ using Cpctl.Etcd.Database;
 namespace Cpctl.Etcd.Usage;
 
 /// <summary>
-/// The client that last wrote a stored object: the field manager with the newest managedFields entry, or else an Event's reporting
-/// component. It is parsed from the stored bytes without copying them.
+/// The client that last wrote a stored object: the newest field manager, or else an Event's reporting component. Parsed without copying.
 /// </summary>
 internal readonly ref struct StoredWriter
 {

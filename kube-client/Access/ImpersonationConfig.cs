@@ -18,8 +18,7 @@ internal sealed record ImpersonationConfig(IReadOnlyList<(string Name, string Va
 
     /// <param name="user">The user entry of a kubeconfig.</param>
     /// <returns>The identity to impersonate; null if the entry sets none.</returns>
-    /// <exception cref="FormatException">The entry sets as-groups, as-uid or as-user-extra without as; kubectl refuses that
-    /// too.</exception>
+    /// <exception cref="FormatException">The entry has as-groups, as-uid or as-user-extra but no "as"; kubectl refuses it too.</exception>
     public static ImpersonationConfig? FromKubeconfig(JsonObject user)
     {
         (string, string)[] rest =

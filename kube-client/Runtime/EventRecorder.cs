@@ -51,8 +51,7 @@ public sealed partial class EventRecorder(IKubernetesClient client, string compo
         {
             LogFailed(logger, progress.Reason, ex.Message);
 
-            // Report a 400 or 403 the first time, because the next Event will fail the same way. Report other errors only if they repeat,
-            // because they are normal while API servers restart.
+            // Report a 400 or 403 at once, as the next Event will get it too. Other errors are normal in API restarts: report only repeats.
             var isRefused = ex is KubernetesApiException { Status: HttpStatusCode.Forbidden or HttpStatusCode.BadRequest };
             FailureTracker.Current?.Notice(Activity, ex, isRefused ? null : FailureTracker.ReportAfter);
             return false;

@@ -138,8 +138,7 @@ public sealed partial class FailureTracker(TimeProvider time, ILogger? logger = 
     }
 
     /// <param name="failure">The attempt's error; null if the attempt succeeded.</param>
-    /// <param name="wasOverdue">Whether the status already shows the attempt as overdue. If so, its error is reported without
-    /// delay.</param>
+    /// <param name="wasOverdue">Whether the status already shows the attempt as overdue. If so, its error is reported at once.</param>
     internal void End(string activity, FailingActivityStatus? failure, bool wasOverdue)
     {
         if (failure is null)

@@ -85,12 +85,10 @@ public sealed partial class Informer<T>(
     }
 
     /// <summary>
-    /// Waits until the cache holds every write that any client made before this call. It gets the server's current resource version by
-    /// listing one object, then waits for the watch to reach that version. Only a new event advances the watch, so use this for kinds with
-    /// heartbeats.
+    /// Waits until the cache holds every write that any client made before this call. It lists one object to get the server's resource
+    /// version, then waits for the watch to reach it. Only a new event advances the watch, so use this for kinds with heartbeats.
     /// </summary>
-    /// <returns>False if the watch did not catch up in time, or there are only a few objects. The caller must then list them
-    /// itself.</returns>
+    /// <returns>False if the watch did not catch up in time, or there are few objects. The caller must then list them itself.</returns>
     public async Task<bool> TryCatchUpAsync(CancellationToken cancellationToken)
     {
         if (List().Count <= Few || Number(_resourceVersion) is not { } before)

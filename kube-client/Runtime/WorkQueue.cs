@@ -61,8 +61,7 @@ public sealed class WorkQueue<TKey>(TimeProvider time, WorkQueueOptions? options
             _delayed[key] = add;
             add.Timer = time.CreateTimer(_ => OnDue(key, add), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
 
-            // Start the timer only after it is stored in add.Timer, because with a simulated clock it could fire before CreateTimer
-            // returns.
+            // Start the timer only after it is stored in add.Timer: with a simulated clock it could fire before CreateTimer returns.
             add.Timer.Change(delay, Timeout.InfiniteTimeSpan);
         }
     }

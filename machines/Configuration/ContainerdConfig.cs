@@ -23,14 +23,11 @@ internal static class ContainerdConfig
     private const string RuntimeType = "runtime_type";
 
     /// <summary>
-    /// The default config_path of containerd 2.2.0 and 2.2.1. cpctl treats it as unset, because image pulls in those versions misread the
-    /// list as a single directory name.
+    /// The default config_path of containerd 2.2.0 and 2.2.1. cpctl treats it as unset: their image pulls misread it as a single directory.
     /// </summary>
     private const string TwoFolders = "/etc/containerd/certs.d:/etc/docker/certs.d";
 
-    /// <summary>
-    /// The settings that remain in the <see cref="Cri"/> plugin's section in version 3 of containerd's configuration format.
-    /// </summary>
+    /// <summary>The settings that remain in the <see cref="Cri"/> plugin's section in version 3 of containerd's config format.</summary>
     private static readonly string[] ServerSettings =
     [
         "disable_tcp_service",
@@ -110,8 +107,7 @@ internal static class ContainerdConfig
     /// <summary>The first of the pool's containerd settings that an imported file overrides; null for none.</summary>
     /// <param name="imported">The text of the imported file.</param>
     /// <param name="spec">The pool's settings.</param>
-    /// <param name="isContainerd1">Whether containerd is 1.x, where an import replaces the whole section of each plugin that it
-    /// mentions.</param>
+    /// <param name="isContainerd1">True for containerd 1.x, where an import replaces the whole section of each plugin it mentions.</param>
     public static string? Overridden(string imported, ContainerdSpec spec, bool isContainerd1)
     {
         var file = Parse(imported);

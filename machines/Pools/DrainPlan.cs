@@ -15,8 +15,7 @@ internal static class DrainPlan
 
     /// <param name="nodes">All nodes of the cluster.</param>
     /// <param name="reasons">Why a node needs a drain now, by node name.</param>
-    /// <param name="maxUnavailable">Maps a pool's name (null for workers without a pool) to how many workers may be drained at
-    /// once.</param>
+    /// <param name="maxUnavailable">Maps a pool's name (null for no pool) to how many of its workers may be drained at once.</param>
     /// <param name="now">The operator's clock.</param>
     public static IEnumerable<NodeChange> Next(
         IReadOnlyList<ControlPlaneNode> nodes,

@@ -26,9 +26,7 @@ public static class KubeletSourceSelector
         return source is null && pool is null ? null : (pool ?? new KubeletSpec()) with { Source = source };
     }
 
-    /// <summary>
-    /// The target version of the kubelets that cpctl manages: spec.version, unless an automatic update has chosen another.
-    /// </summary>
+    /// <summary>The target version of the kubelets that cpctl manages: spec.version, unless an automatic update chose another.</summary>
     public static ReleaseVersion? Version(ControlPlaneSpec cluster) =>
         ReleaseVersion.TryParse(cluster.KubeletTag()?.Split('@')[0] ?? cluster.Version);
 

@@ -13,8 +13,7 @@ namespace Cpctl.Machines.Pools;
 /// <param name="Id">Identifies the labels and taints under test.</param>
 /// <param name="Since">When the Node got them.</param>
 /// <param name="Previous">The labels and taints to restore if the canary fails.</param>
-/// <param name="FailedAttempt">Null until the canary fails; then the time of the user's last retry
-/// (<see cref="RolloutRetry.LastOf"/>).</param>
+/// <param name="FailedAttempt">Null until the canary fails; then the user's last retry time (<see cref="RolloutRetry.LastOf"/>).</param>
 /// <param name="Format">The version of the annotation's format.</param>
 internal sealed record LabelCanary(
     string Id,
@@ -35,9 +34,7 @@ internal sealed record LabelCanary(
     public static LabelCanary? Of(ControlPlaneNode node) =>
         JsonRecordReader.TryRead(Stored(node), LabelCanaryJson.Default.LabelCanary) is { Format: KnownFormat } trial ? trial : null;
 
-    /// <summary>
-    /// Returns the patch that stores the canary state on the node (a null state removes it); null if nothing would change.
-    /// </summary>
+    /// <summary>Returns the patch that stores the canary state (a null state removes it); null if nothing would change.</summary>
     public static JsonObject? Patch(ControlPlaneNode node, LabelCanary? trial)
     {
         var text = trial is null ? null : JsonSerializer.Serialize(trial, LabelCanaryJson.Default.LabelCanary);

@@ -68,9 +68,7 @@ internal static class NodeChangePlanner
         return [.. changes.DistinctBy(change => change.Node.Metadata.Name, StringComparer.Ordinal)];
     }
 
-    /// <summary>
-    /// Computes status.settingsCanaries, the list of canary nodes. It must be stored before the given changes are applied.
-    /// </summary>
+    /// <summary>Computes status.settingsCanaries, the list of canary nodes. It must be stored before the changes are applied.</summary>
     public static IReadOnlyList<CanaryNodeRecord> Canaries(
         IReadOnlyList<PoolRollouts> pools,
         WorkerSettingsRollout workers,

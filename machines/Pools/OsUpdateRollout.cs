@@ -22,10 +22,8 @@ internal sealed record OsUpdateRollout(BatchRolloutStep Step, IReadOnlyList<stri
     public CanaryTracker? Trial { get; private init; }
 
     /// <param name="pool">The pool, with the next steps of its other rollouts.</param>
-    /// <param name="members">The rollout state of each of the pool's nodes, in the order of
-    /// <see cref="PoolRollouts.Nodes"/>.</param>
-    /// <param name="trial">The canary tracker that remembers the pool's failed OS updates. This method fills in the tracker's
-    /// nodes.</param>
+    /// <param name="members">The rollout state of each of the pool's nodes, in the order of <see cref="PoolRollouts.Nodes"/>.</param>
+    /// <param name="trial">The canary tracker that remembers the pool's failed OS updates. This method fills in its nodes.</param>
     public static OsUpdateRollout Of(
         PoolRollouts pool,
         ControlPlane cluster,
@@ -130,9 +128,7 @@ internal sealed record OsUpdateRollout(BatchRolloutStep Step, IReadOnlyList<stri
         /// <summary>The id of the set of packages that the node was told to install; null for none.</summary>
         public string? Given { get; } = MachineConfiguration.Split(MachineConfigProgress.Given(Node)).Update;
 
-        /// <summary>
-        /// The id of the node's pending OS updates; null until the node has checked for them with the pool's current settings.
-        /// </summary>
+        /// <summary>The id of the node's pending OS updates; null until the node has checked with the pool's current settings.</summary>
         public string? Pending =>
             MachineConfiguration.Split(MachineConfigProgress.Given(Node)).Settings == Configuration
             && MachineConfigProgress.Phase(Node) == MachinePhases.Applied
@@ -162,9 +158,7 @@ internal sealed record OsUpdateRollout(BatchRolloutStep Step, IReadOnlyList<stri
                 || (Given is not null && !Member.IsReady)
             );
 
-        /// <summary>
-        /// Whether this is a healthy worker that has yet to check for updates. Control-plane nodes wait for such workers.
-        /// </summary>
+        /// <summary>Whether this is a healthy worker that has yet to check for updates. Control-plane nodes wait for it.</summary>
         public bool IsWorkerThatChecks =>
             Member is { IsControlPlane: false, IsReady: true, Answers: true } && Pending is null && Report is { Problem: null };
 

@@ -5,9 +5,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Machines.Pools;
 
 /// <summary>
-/// Computes the patches that give one Node its pool's labels and taints. Each label or taint is recorded on the ControlPlaneNode before it
-/// is added, and until after it is removed, so that an interrupted operator leaves none untracked. The record is not kept on the Node,
-/// because the kubelet may edit its Node. Pure.
+/// Computes the patches that give a Node its pool's labels and taints. Each is recorded from before it is added until after it is removed,
+/// so an interrupted operator leaves none untracked. The ControlPlaneNode has the record, as the kubelet may edit its Node. Pure.
 /// </summary>
 /// <param name="Labels">The pool's labels; empty without a pool.</param>
 /// <param name="Taints">The pool's taints; empty if there is no pool, like <paramref name="Labels"/>.</param>
@@ -80,9 +79,7 @@ internal sealed record PoolLabelsAndTaints(IReadOnlyDictionary<string, string> L
         return patch;
     }
 
-    /// <summary>
-    /// The Node's current labels and taints that the patch from <see cref="On"/> may change. They are saved for a rollback.
-    /// </summary>
+    /// <summary>The Node's current labels and taints that the patch from <see cref="On"/> may change, saved for a rollback.</summary>
     public PoolLabelsAndTaints Replaced(KubeNode node, ControlPlaneNodeSpec noted) =>
         new(
             (node.Metadata.Labels ?? None.Labels)

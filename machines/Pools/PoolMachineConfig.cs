@@ -39,8 +39,7 @@ public sealed record PoolMachineConfig(MachineConfiguration Configuration, Dicti
     /// <param name="kubelet">The same node's state in the rollout of kubelet settings.</param>
     internal static BatchRolloutNode Member(ControlPlaneNode node, BatchRolloutNode kubelet)
     {
-        // A node gets an OS update only after it has verified the pool's settings, so they count as applied. OsUpdateRollout tracks the
-        // update.
+        // Count the pool's settings as applied: a node gets an OS update only after verifying them. OsUpdateRollout tracks the update.
         var (settings, update) = MachineConfiguration.Split(MachineConfigProgress.Given(node));
         return kubelet with
         {

@@ -140,8 +140,7 @@ public sealed record PoolRollouts(
             ],
         };
 
-        // Builds a rollout's canary tracker. Workers come and go, so a worker that goes offline counts as a failure of the new settings
-        // only while no node has verified them yet.
+        // Builds a rollout's canary tracker. Workers come and go, so an offline one is a failure only until a node verifies the settings.
         CanaryTracker Trial(string part, string? wanted, BatchRolloutNode[] of, Func<ControlPlaneNode, bool> watchesControlPlane)
         {
             var isProved = of.Any(node => node.Has(wanted));

@@ -104,9 +104,7 @@ public sealed record WorkerSettingsRollout(string? Settings, IReadOnlyList<Batch
     internal static bool IsChanging(ControlPlaneNode node) =>
         Given(node) != node.Status?.WorkerSettingsId && PoolRollouts.FailureOf(node) is null;
 
-    /// <summary>
-    /// Lets the rollout skip a failed, offline worker once the user has asked for a retry (<see cref="RolloutRetry.SkipIfOff"/>).
-    /// </summary>
+    /// <summary>Skips a failed, offline worker once the user has asked for a retry (<see cref="RolloutRetry.SkipIfOff"/>).</summary>
     internal static BatchRolloutNode AfterRetry(BatchRolloutNode member, ControlPlaneNode node, ControlPlane cluster) =>
         node.Spec.Role == NodeRoles.Worker && PoolRollouts.FailureOf(node) is not null
             ? RolloutRetry.SkipIfOff(member, node, cluster)

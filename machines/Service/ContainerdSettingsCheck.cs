@@ -66,9 +66,7 @@ internal sealed class ContainerdSettingsCheck(NodePaths paths, HostCommandRunner
         return null;
     }
 
-    /// <summary>
-    /// Lists the files that match a containerd import. Its path may be relative to the importing file and contain wildcards.
-    /// </summary>
+    /// <summary>Lists the files that match a containerd import, which may be relative to the importing file and have wildcards.</summary>
     private IEnumerable<string> Expand(string importer, string import) =>
         Path.GetFullPath(import, Path.GetDirectoryName(importer)!)
             .Split('/', StringSplitOptions.RemoveEmptyEntries)

@@ -53,8 +53,7 @@ internal static class DesiredFileListBuilder
     }
 
     /// <summary>
-    /// Returns a fingerprint of the part of a file that takes effect only at boot. In containerd's configuration, that part is the cgroup
-    /// driver; restarting containerd applies the rest.
+    /// Fingerprints the part of a file that takes effect only at boot. For containerd that is the cgroup driver; a restart does the rest.
     /// </summary>
     /// <param name="content">The file's content; null if the file does not exist.</param>
     public static string BootPart(string path, byte[]? content) =>

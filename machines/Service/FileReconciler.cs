@@ -52,9 +52,7 @@ internal sealed class FileReconciler(NodePaths paths, MachineChangeLog ledger, H
 
     private string? Own(string path) => OwnContent(path) is { } content ? Encoding.UTF8.GetString(content) : null;
 
-    /// <summary>
-    /// A file's content from before cpctl managed it. If it was a symlink, the link is resolved from its original directory.
-    /// </summary>
+    /// <summary>A file's content from before cpctl managed it. A symlink is resolved from its original directory.</summary>
     private byte[]? OwnContent(string path) =>
         !ledger.Entries.Files.ContainsKey(path) ? Read(paths.At(path))
         : new FileInfo(Original(path)).LinkTarget is { } target ? Read(Path.Combine(Path.GetDirectoryName(paths.At(path))!, target))

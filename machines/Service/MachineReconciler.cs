@@ -48,9 +48,7 @@ internal sealed class MachineReconciler
     /// <summary>Whether a file that takes effect at boot has changed since the machine booted.</summary>
     public bool NeedsReboot => _files.NeedsReboot;
 
-    /// <summary>
-    /// Makes the installed kubelet the one to revert to if a later configuration fails, by forgetting the previous kubelet.
-    /// </summary>
+    /// <summary>Forgets the previous kubelet, so that if a later configuration fails, the node reverts to the one installed now.</summary>
     public void KeepKubelet()
     {
         _ledger.Update(entries => entries.KubeletBefore = null);

@@ -153,8 +153,7 @@ public sealed class MachineService
 
         _settings.KeepKubelet();
 
-        // If this change retries a failed OS update, don't check the machine: the update may have broken a unit that only the retry
-        // repairs.
+        // Don't check the machine when retrying a failed OS update: the update may have broken a unit that only the retry repairs.
         var isRetry = _state.UpdateFailure is not null && (configuration with { Id = _state.Good.Id }).Write() == _state.Good.Write();
         return configuration.UpdatesToInstall() is null && (isRetry || await _settings.CompareAsync(configuration, cancellationToken) is [])
             ? begun.Committed()

@@ -36,9 +36,7 @@ internal sealed record OsUpdateCommands(
     /// <summary>Whether an installation marks the named packages as manually installed, as apt does.</summary>
     public bool MarksAsManual { get; private init; }
 
-    /// <summary>
-    /// The command that exits with 1 and prints "Reboot is required" if one is; null if only a marker file signals a reboot.
-    /// </summary>
+    /// <summary>The command that exits with 1 and prints "Reboot is required" if so; null if only a marker file signals a reboot.</summary>
     public string[]? AskForReboot { get; private init; }
 
     /// <exception cref="MachineException">The machine has neither apt nor dnf.</exception>

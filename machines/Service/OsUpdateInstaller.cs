@@ -51,8 +51,7 @@ internal sealed class OsUpdateInstaller(NodePaths paths, HostCommandRunner progr
         var commands = Commands(policy);
         await ResumeAsync(commands, cancellationToken);
 
-        // Install only the versions that the last check found. Newer ones appear if another program refreshes the package lists, and must
-        // wait for their own rollout.
+        // Install only the versions that the last check found. If another program fetched newer lists, those need their own rollout.
         var pending = (await PendingAsync(commands, cancellationToken)).FindAll(update => _checked?.Contains(update) != false);
         log($"installing updates: {string.Join(", ", pending.Select(update => $"{update.Name} {update.Version}"))}");
 

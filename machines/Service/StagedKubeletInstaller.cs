@@ -24,9 +24,7 @@ internal sealed class StagedKubeletInstaller(NodePaths paths, MachineChangeLog l
                 : []
         );
 
-    /// <summary>
-    /// Returns the change that restores the previous kubelet. The failed binary moves back to its staging path for a retry.
-    /// </summary>
+    /// <summary>Returns the change that restores the previous kubelet. The failed binary returns to its staging path for a retry.</summary>
     public Task<IReadOnlyList<MachineConfigDifference>> BeforeAsync(MachineConfiguration _, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<MachineConfigDifference>>(
             Previous is { } previous ? [new("the kubelet was replaced", () => ReplaceAsync(previous, previous[..^Before.Length]))] : []

@@ -36,9 +36,7 @@ internal static class ContainerdStatusParser
         };
     }
 
-    /// <summary>
-    /// Reads the sandbox (pause) image from a sandbox's verbose status, as containerd and CRI-O report it; null if absent.
-    /// </summary>
+    /// <summary>Reads the pause image from a sandbox's verbose status, as containerd and CRI-O report it; null if absent.</summary>
     public static string? ImageOf(PodSandboxStatusResponse status) =>
         status.Info.TryGetValue("info", out var text) ? Text((StrictJson.TryParse(text) as JsonObject)?["image"]) : null;
 

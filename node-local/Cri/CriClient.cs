@@ -11,10 +11,7 @@ public sealed class CriClient : ICri, IDisposable
 
     private static readonly TimeSpan StartPause = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>
-    /// How long a call is retried while containerd starts. It is shorter than the call timeouts, so that callers get containerd's error
-    /// instead of a timeout.
-    /// </summary>
+    /// <summary>How long a call is retried while containerd starts. Below the call timeouts, so callers get containerd's error.</summary>
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(5);
 
     /// <summary>

@@ -10,9 +10,7 @@ public sealed class CriException(string message, bool isUnreachable, Exception? 
 {
     public bool IsUnreachable { get; } = isUnreachable;
 
-    /// <summary>
-    /// Explains a failed call. It rewords connection errors, because gRPC names a placeholder address instead of the socket.
-    /// </summary>
+    /// <summary>Explains a failed call. Rewords connection errors, because gRPC names a placeholder address, not the socket.</summary>
     internal static string Reason(RpcException error) =>
         error.Status.DebugException?.GetBaseException() switch
         {

@@ -12,8 +12,7 @@ public sealed record ReportedRuntimeConfig
     public bool? UsesSystemdCgroups { get; init; }
 
     /// <summary>
-    /// The default runtime's name, such as runc, if that runtime has no configured type; otherwise null. No pod can start while the type is
-    /// missing.
+    /// The default runtime's name, such as runc, if it has no configured type; otherwise null. No pod can start without that type.
     /// </summary>
     public string? RuntimeWithoutType { get; init; }
 

@@ -5,9 +5,7 @@ public static class JobDisconnectPolicy
 {
     public static readonly TimeSpan HeartbeatInterval = TimeSpan.FromSeconds(10);
 
-    /// <summary>
-    /// How long a workstation may be silent before it counts as disconnected, and also how long it then has to reconnect.
-    /// </summary>
+    /// <summary>How long a workstation may be silent before it counts as disconnected, and how long it then has to reconnect.</summary>
     public static readonly TimeSpan Grace = TimeSpan.FromMinutes(1);
 
     /// <summary>How long the result of a command that outlived its connection is kept for the workstation.</summary>

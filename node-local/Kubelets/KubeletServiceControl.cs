@@ -11,9 +11,7 @@ namespace Cpctl.NodeLocal.Kubelets;
 /// </summary>
 public sealed partial class KubeletServiceControl(IHost host, NodePaths paths)
 {
-    /// <summary>
-    /// The units to enable besides the kubelet. They react to the agent's requests, handle a shutdown, or repair the node.
-    /// </summary>
+    /// <summary>The units to enable besides the kubelet. They handle the agent's requests or a shutdown, or repair the node.</summary>
     private static readonly string[] Watches =
     [
         KubeletUnits.RestartPath,
@@ -35,9 +33,8 @@ public sealed partial class KubeletServiceControl(IHost host, NodePaths paths)
 
     /// <summary>
     /// Stops a kubelet that its OS package has started, and deletes its CPU and memory manager state. Call it before writing cpctl's files.
-    /// If that kubelet has kubeadm's drop-in, it restarts until a configuration file appears, and would then run cpctl's pods with the
-    /// wrong arguments. If it has no such drop-in, it has saved state for the default manager policies, which may conflict with cpctl's
-    /// policies.
+    /// With kubeadm's drop-in, that kubelet restarts until a configuration file appears, and would then run cpctl's pods with the wrong
+    /// arguments. Without the drop-in, it has saved state for the default manager policies, which may conflict with cpctl's.
     /// </summary>
     /// <exception cref="CpctlException">A systemctl call failed.</exception>
     public async Task StopPackagedAsync(CancellationToken cancellationToken)
@@ -133,8 +130,7 @@ public sealed partial class KubeletServiceControl(IHost host, NodePaths paths)
             await SystemctlAsync(["disable", "--now", .. watches], cancellationToken);
         if (stopsKubelet && hasKubelet)
         {
-            // Stop cpctl's restart services before the kubelet: a restart that a path unit has already triggered would cancel the kubelet's
-            // stop.
+            // Stop cpctl's restart services first: a restart that a path unit has already triggered would cancel the kubelet's stop.
             if (Present([KubeletUnits.RestartService, KubeletUnits.TrialService]) is [_, ..] restarts)
                 await SystemctlAsync(["stop", .. restarts], cancellationToken);
             await SystemctlAsync(["disable", "--now", KubeletUnits.Kubelet], cancellationToken);

@@ -17,9 +17,7 @@ public static class KubeletUnits
 
     private const string KubeletDropIn = Kubelet + ".d/20-cpctl.conf";
 
-    /// <summary>
-    /// A drop-in that sorts last. cpctl writes it only if another drop-in, such as override.conf, overrides cpctl's ExecStart.
-    /// </summary>
+    /// <summary>A drop-in that sorts last. Written only if another drop-in, such as override.conf, overrides cpctl's ExecStart.</summary>
     private const string LastDropIn = Kubelet + ".d/zz-cpctl.conf";
 
     private const string Folder = "etc/systemd/system/";

@@ -20,8 +20,7 @@ public sealed class ExpiringIpAddress(IPAddress address, NetworkLink link, TimeP
     public NetworkLink Link => link;
 
     /// <summary>
-    /// Probes whether another machine has the address. It waits only half a second, less than RFC 5227 asks, because clients are waiting
-    /// for the address.
+    /// Probes whether another machine has the address. It waits only half a second, less than RFC 5227 asks, because clients are waiting.
     /// </summary>
     /// <param name="own">This machine's MAC addresses. Replies from them are ignored, as it may reply through another interface.</param>
     /// <returns>The other machine's MAC address; null when nobody answered.</returns>

@@ -17,9 +17,7 @@ internal static partial class NetlinkSocket
     private const ushort Error = 2;
     private const ushort Done = 3;
 
-    /// <summary>
-    /// The receive buffer's size. The kernel sends no more than this at once, unless a reader has offered a larger buffer.
-    /// </summary>
+    /// <summary>The receive buffer's size. The kernel sends no more at once, unless a reader has offered a larger buffer.</summary>
     private const int BufferSize = 8192;
 
     /// <summary>EADDRNOTAVAIL: there is no such address to remove.</summary>
@@ -70,9 +68,7 @@ internal static partial class NetlinkSocket
         }
     }
 
-    /// <summary>
-    /// Turns off transmit checksum offload, like <c>ethtool -K NAME tx off</c>, and ignores a failure. The ioctl works on any socket.
-    /// </summary>
+    /// <summary>Does the same as <c>ethtool -K NAME tx off</c>, and ignores a failure. The ioctl works on any socket.</summary>
     /// <param name="name">The interface's name, of at most 16 bytes.</param>
     internal static void TryDisableChecksumOffload(byte[] name)
     {

@@ -38,8 +38,7 @@ public sealed record NetworkLink(string Name, int Index, PhysicalAddress Mac, IR
     public bool IsNeighbour(IPAddress address) => Networks.Any(network => network.Contains(address));
 
     /// <summary>Finds the interface for a virtual IP, which must be in one of the interface's subnets.</summary>
-    /// <param name="address">The virtual IP. It is refused if the machine already has it, except as a /32 or /128, which is how cpctl adds
-    /// it.</param>
+    /// <param name="address">The virtual IP. Refused if the machine already has it, except as a /32 or /128, as cpctl adds it.</param>
     /// <param name="name">The configured interface; null for any.</param>
     /// <param name="links">This machine's interfaces.</param>
     /// <returns>The interface, or why there is none.</returns>

@@ -72,9 +72,7 @@ public static class VxlanLink
     public static void Remove(string name) =>
         NetlinkSocket.Change(RtnetlinkMessage.Message(DeleteLink, 0, Link(name, 0)), $"remove the interface {name}", Remedy, NoSuchDevice);
 
-    /// <summary>
-    /// Adds a peer: a neighbour entry from its gateway IP to its MAC, and a forwarding entry from that MAC to its machine's IP.
-    /// </summary>
+    /// <summary>Adds a neighbour entry from the peer's gateway IP to its MAC, and a forwarding entry from the MAC to its machine.</summary>
     public static void AddPeer(int link, IPAddress gateway, PhysicalAddress mac, IPAddress machine)
     {
         Add(BridgeFamily, Self, machine);

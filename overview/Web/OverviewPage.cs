@@ -14,10 +14,7 @@ public static class OverviewPage
     private static readonly string Script = Resource("page.js");
     private static readonly string Style = Resource("page.css");
 
-    /// <summary>
-    /// The JSON fields that are not scanned for secrets. They hold only names and versions, and occur so often that skipping them saves
-    /// time.
-    /// </summary>
+    /// <summary>The JSON fields that the secret scan skips to save time: they are frequent, and hold only names and versions.</summary>
     private static readonly string[] Names = ["name", "node", "kubelet"];
 
     internal static string Policy { get; } =

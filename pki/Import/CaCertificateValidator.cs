@@ -34,8 +34,7 @@ internal static class CaCertificateValidator
             yield return problem;
         }
 
-        // Only a new CA needs a subject key identifier. Old kubeadm CAs lack one, but the certificates that they sign still identify the
-        // key.
+        // Only a new CA needs a subject key identifier. Old kubeadm CAs lack one, but the certificates they sign still identify the key.
         if (!isInUse && certificates[0].Extensions.OfType<X509SubjectKeyIdentifierExtension>().FirstOrDefault() is null)
             yield return $"{place}: it has no subject key identifier, which is needed to tell two CAs with the same name apart";
 

@@ -28,9 +28,7 @@ public static class CaDirectoryReader
     public static CaImportResult Read(string directory, CaKind kind, DateTimeOffset now) =>
         Read(directory, [.. Pairs.Where(pair => pair.Kind == kind)], now, areInUse: false);
 
-    /// <summary>
-    /// Reads the CAs of a running cluster. The etcd CA is read from the given certificate and key, and skipped if they are null.
-    /// </summary>
+    /// <summary>Reads the CAs of a running cluster. The etcd CA is read from the given files, and skipped if they are null.</summary>
     internal static CaImportResult ReadInUse(string directory, (string Certificate, string Key)? etcd, DateTimeOffset now) =>
         Read(directory, [.. Pairs.Where(pair => pair.Kind != CaKind.Etcd || etcd is not null)], now, areInUse: true, etcd);
 

@@ -115,8 +115,7 @@ public sealed record ImportedEncryptionKeys(IReadOnlyList<EncryptionKey> Keys, I
             throw new InvalidDataException($"the encryption configuration has the pattern {pattern.Resource}: name each resource");
 
         var active = Writers.FirstOrDefault(use => use.Resource == EncryptionKeys.Secrets)?.Key;
-        // Find a resource that cpctl would encrypt differently than the existing API servers do. cpctl has only one active key, and uses it
-        // for every resource that lists that key.
+        // Find a resource that cpctl would encrypt differently than now: cpctl uses its one active key for every resource that lists it.
         var odd = Writers.FirstOrDefault(use => use.Key != active && (use.Encrypts || ResourcesOf(active).Contains(use.Resource)));
         return odd is not null
             ? throw new InvalidDataException($"{odd.Resource} and secrets are written with different keys: give both the same first key")

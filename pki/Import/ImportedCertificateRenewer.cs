@@ -11,8 +11,7 @@ public static class ImportedCertificateRenewer
     /// <summary>The lifetime that kubeadm gives its certificates.</summary>
     private static readonly TimeSpan Validity = TimeSpan.FromDays(365);
 
-    /// <returns>The new certificate as PEM; null if no given CA signed the leaf, or that CA is expired or does not outlive the
-    /// leaf.</returns>
+    /// <returns>The new certificate as PEM; null if no given CA signed the leaf, or that CA is expired or doesn't outlive it.</returns>
     public static string? TryRenew(X509Certificate2 leaf, IEnumerable<CaKeyPair> authorities, DateTimeOffset now)
     {
         if (authorities.FirstOrDefault(one => CertificateDefectFinder.IsSignedBy(leaf, one.Certificate)) is not { } authority)

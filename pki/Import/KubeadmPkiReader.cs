@@ -13,9 +13,7 @@ public static class KubeadmPkiReader
     public static ImportedClusterKeys Read(string directory, DateTimeOffset now) =>
         Read(directory, (Path.Combine(directory, "etcd/ca.crt"), Path.Combine(directory, "etcd/ca.key")), now);
 
-    /// <summary>
-    /// Reads the keys, but generates a new etcd CA. A restore does not need the old one: its new etcd gets new certificates.
-    /// </summary>
+    /// <summary>Reads the keys, but generates a new etcd CA. A restore needs no old one: its new etcd gets new certificates.</summary>
     public static ImportedClusterKeys ReadWithNewEtcdAuthority(string directory, TimeProvider time)
     {
         var (keys, settings) = (Read(directory, null, time.GetUtcNow()), new PkiSettings { Endpoint = "" });

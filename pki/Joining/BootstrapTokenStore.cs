@@ -15,9 +15,7 @@ public sealed class BootstrapTokenStore(IKubernetesClient client, TimeProvider t
     /// <summary>The NodePool of nodes that join with tokens created here; null for none.</summary>
     public string? Pool { get; init; }
 
-    /// <summary>
-    /// The name of an existing worker to adopt: new tokens admit only that worker, to give it a cpctl agent. Null for new nodes.
-    /// </summary>
+    /// <summary>The name of an existing worker to adopt: new tokens admit only it, to give it a cpctl agent. Null for new nodes.</summary>
     public string? Adopts { get; init; }
 
     /// <summary>How many workers a token created here admits; null for any number.</summary>

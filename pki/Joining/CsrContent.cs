@@ -25,8 +25,7 @@ internal sealed class CsrContent
     /// <summary>Fingerprint of the request's public key: sha256:&lt;hex&gt;.</summary>
     internal string KeyFingerprint => "sha256:" + Convert.ToHexStringLower(SHA256.HashData(PublicKey.ExportSubjectPublicKeyInfo()));
 
-    /// <returns>The content; or null and the reason if the request is unreadable, has a wrong signature or has unsupported
-    /// fields.</returns>
+    /// <returns>The content, or null and the reason if the request is unreadable, wrongly signed or has unsupported fields.</returns>
     internal static (CsrContent? Content, string Problem) Read(byte[] pem)
     {
         try

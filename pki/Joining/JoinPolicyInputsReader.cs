@@ -134,9 +134,7 @@ internal sealed record JoinPolicyInputs
     /// </summary>
     public string? SealedTo { get; init; }
 
-    /// <summary>
-    /// Maps normalized IP addresses to the nodes that use them. It includes the requested address if a node already uses it.
-    /// </summary>
+    /// <summary>Maps normalized IP addresses to the nodes that use them. Includes the requested address if a node already has it.</summary>
     public IReadOnlyDictionary<string, string> Addresses { get; init; } = new Dictionary<string, string>(StringComparer.Ordinal);
 
     /// <summary>Names and addresses of the API server, which a worker's certificate must never contain.</summary>

@@ -50,8 +50,7 @@ internal sealed class JoiningNodeRegistrar(IKubernetesClient client, NodeAddress
     /// Creates what a control-plane node's agent needs at its start: its encrypted copy of the cluster's CAs and keys, a ControlPlaneNode
     /// with a revision, and RBAC.
     /// </summary>
-    /// <returns>False if the cluster has no revision yet, or a rotation has replaced the CAs and keys in
-    /// <paramref name="signers"/>.</returns>
+    /// <returns>False if the cluster has no revision yet, or a rotation has replaced the keys in <paramref name="signers"/>.</returns>
     internal async Task<bool> PrepareControlPlaneAsync(
         SignerSet signers,
         ParsedJoinRequest terms,
@@ -117,8 +116,7 @@ internal sealed class JoiningNodeRegistrar(IKubernetesClient client, NodeAddress
     /// Creates a worker's ControlPlaneNode, where its agent reports status. The object gets no target revision, because rollouts assign
     /// revisions only to control-plane nodes; a worker numbers its configurations itself.
     /// </summary>
-    /// <returns>The stored object, whose uid goes into the worker's certificate; null if it was deleted and must not be
-    /// recreated.</returns>
+    /// <returns>The stored object, whose uid goes into the worker's certificate; null if deleted and not to be recreated.</returns>
     internal Task<ControlPlaneNode?> PrepareWorkerAsync(
         ParsedJoinRequest terms,
         Secret? token,

@@ -17,14 +17,11 @@ internal abstract record SignersSecretCheck
     internal sealed record VerifiedSecret(IReadOnlyDictionary<string, byte[]> Boxes) : SignersSecretCheck;
 
     /// <summary>
-    /// The Secret has no signature, because an older cpctl wrote it. A node accepts an unsigned Secret only if it has never seen a signed
-    /// one.
+    /// The Secret has no signature, because an older cpctl wrote it. A node accepts it only if it has never seen a signed one.
     /// </summary>
     internal sealed record UnsignedSecret(IReadOnlyDictionary<string, byte[]> Boxes) : SignersSecretCheck;
 
-    /// <summary>
-    /// The Secret must not be used: its signature is missing or untrusted, or its keys are older than those on this node's disk.
-    /// </summary>
+    /// <summary>The Secret must not be used: its signature is missing or untrusted, or its keys are older than this node's.</summary>
     internal sealed record UntrustedSecret(string Why) : SignersSecretCheck;
 
     /// <param name="secret">The published Secret.</param>

@@ -20,8 +20,7 @@ internal static class WorkerIdentityRule
         if (facts.ControlPlaneNode is not { Spec.Role: NodeRoles.Worker } stored)
             return JoinDecision.Deny("NodeRemoved", $"worker {worker} was removed from the cluster");
 
-        // Match the certificate to the node by uid. Older certificates have no uid, and are accepted only until a node next joins under
-        // that name.
+        // Match the certificate to the node by uid. Older certificates have none, and are valid only until a node next joins by that name.
         var isCurrent = uid is not null ? uid == stored.Metadata.Uid : JoinedKey(stored) is null;
         return isCurrent
             ? null

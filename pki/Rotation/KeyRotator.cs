@@ -84,8 +84,7 @@ internal sealed partial class KeyRotator(
             LogMoved(logger, rotation.Name, context.KeyRing.Phase.ToString(), moved.Generation);
         }
 
-        // Delete a user-supplied CA's Secret and publish data derived from the keys even if this reconcile changed no keys: a previous
-        // operator may have changed the keys and died before this point.
+        // Clean up and publish even if this reconcile changed no keys: an earlier operator may have changed them and died before this step.
         await nextSigners.ForgetProvidedAsync(context, cancellationToken);
         await hooks.PublishAsync(context, cancellationToken);
         var (step, waiting) = RotationPlanner.Stage(context.KeyRing, nodes, remaining);

@@ -8,9 +8,7 @@ using Cpctl.Pki.Signers;
 
 namespace Cpctl.Pki.Rotation;
 
-/// <summary>
-/// Reports a rotation's progress in Events, status.rotation and status.keys. New static pod revisions depend on status.keys.
-/// </summary>
+/// <summary>Reports a rotation's progress in Events, status.rotation and status.keys. New static pod revisions use status.keys.</summary>
 internal sealed class RotationReporter(IKubernetesClient client, EventRecorder recorder, TimeProvider time)
 {
     /// <param name="context">The rotation under way.</param>

@@ -17,8 +17,7 @@ internal sealed class UserRoleBinder(IKubernetesClient client)
     private const string Group = "rbac.authorization.k8s.io";
     private const string FieldManager = "cpctl-kubeconfig";
 
-    /// <exception cref="CpctlException">Exit code 2: the role does not exist, which the API server does not check for a
-    /// binding.</exception>
+    /// <exception cref="CpctlException">Exit code 2: the role does not exist. The API server does not check that for a binding.</exception>
     internal async Task RequireRoleAsync(string clusterRole, CancellationToken cancellationToken)
     {
         if (await client.TryGetAsync(Object("ClusterRole", clusterRole), cancellationToken) is null)

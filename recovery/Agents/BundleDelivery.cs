@@ -8,10 +8,7 @@ namespace Cpctl.Recovery.Agents;
 /// <summary>Tracks the delivery of one bundle to one destination. A failure skips the remaining steps for this destination only.</summary>
 internal sealed class BundleDelivery(BackupDestination destination) : IDisposable
 {
-    /// <summary>
-    /// How long a backup with several destinations waits for the first destination's directory to be mounted. It is shorter than the 5
-    /// minutes within which the operator expects a backup to start.
-    /// </summary>
+    /// <summary>How long a backup waits for the first of several destinations to be mounted; below the operator's 5-minute limit.</summary>
     private static readonly TimeSpan LongestWait = TimeSpan.FromMinutes(3);
 
     private BundleStore? _store;

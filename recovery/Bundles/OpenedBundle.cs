@@ -43,9 +43,7 @@ internal sealed class OpenedBundle : IDisposable
     /// <summary>The later point in time to which the continuous backup's changes advanced this bundle; null if none were applied.</summary>
     public SegmentReplayResult? Moment { get; private set; }
 
-    /// <summary>
-    /// The etcd revision at which the deletion of a namespace or CRD began, by etcd key, as seen in the continuous backup.
-    /// </summary>
+    /// <summary>The etcd revision at which each namespace's or CRD's deletion began, by etcd key, from the continuous backup.</summary>
     public Dictionary<string, long> DeletionStarts { get; } = new(StringComparer.Ordinal);
 
     public long Revision => Moment?.Revision ?? Report.Manifest.Snapshot.Revision;

@@ -6,9 +6,7 @@ using Cpctl.Recovery.Segments;
 
 namespace Cpctl.Recovery.Continuous;
 
-/// <summary>
-/// Turns collected etcd changes into a segment (a signed backup file) that continues the previous one, and queues it for upload.
-/// </summary>
+/// <summary>Turns collected etcd changes into a segment (a signed backup file) that continues the last, and queues it for upload.</summary>
 /// <param name="previous">The segment to continue; null to begin a new chain of segments.</param>
 /// <param name="after">The etcd revision after which a new chain begins.</param>
 internal sealed class SegmentBuilder(SegmentWriterOptions setup, SegmentSpool spool, Segment? previous, long after)

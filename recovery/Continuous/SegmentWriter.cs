@@ -200,8 +200,6 @@ internal sealed class SegmentWriter : IAsyncDisposable
 /// <param name="Need">Why a new bundle is needed.</param>
 internal sealed record SegmentWriterState(SegmentName? Head, DateTimeOffset? StoredAt, string? Failure, string? Need)
 {
-    /// <summary>
-    /// The etcd revision after which the backup has no gap, and when its newest bundle was verified; null without a bundle.
-    /// </summary>
+    /// <summary>The etcd revision after which the backup has no gap, and when its newest bundle was verified; null without one.</summary>
     public (long Revision, DateTimeOffset BundleAt)? Start { get; init; }
 }

@@ -100,8 +100,7 @@ internal sealed class BackupBundleCreator(NodePaths paths, TimeProvider time, st
     }
 
     /// <summary>
-    /// Writes the bundle to an uncompressed temporary archive, and then compresses that. The bundle's manifest is first in the archive but
-    /// is written last, and no space can be reserved for it in compressed output, because its compressed size is unknown.
+    /// Writes a plain archive, then compresses it: the manifest comes first but is written last, and its compressed size is unknown.
     /// </summary>
     private async Task<CachedSnapshotCheckResults> CompressAsync(
         BundleCreationRequest request,

@@ -20,9 +20,7 @@ public sealed class BackupCreateCommand(NodeServices services, TextWriter progre
 {
     public bool Compress { get; init; }
 
-    /// <summary>
-    /// The spec that this kubeadm cluster will have once cpctl has adopted it; null unless the backup is part of an adoption.
-    /// </summary>
+    /// <summary>The spec that this kubeadm cluster will have once adopted; null unless the backup is part of an adoption.</summary>
     public ControlPlaneSpec? Adopted { get; init; }
 
     /// <param name="output">Null for a generated name in the current directory.</param>

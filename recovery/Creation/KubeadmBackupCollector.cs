@@ -68,8 +68,7 @@ internal sealed class KubeadmBackupCollector
     }
 
     /// <summary>Chooses the etcd image for restoring this backup, if the node runs etcd as a systemd service and so has no image.</summary>
-    /// <param name="adopted">The spec with which cpctl adopts the cluster; its etcd image takes precedence. Null outside an
-    /// adoption.</param>
+    /// <param name="adopted">The spec with which cpctl adopts the cluster; its etcd image wins. Null outside an adoption.</param>
     public async Task ChooseEtcdImageAsync(ControlPlaneSpec? adopted, CancellationToken cancellationToken) =>
         _fields =
             adopted is null || _node.EtcdService is null
@@ -163,9 +162,7 @@ internal sealed class KubeadmBackupCollector
             .Order(StringComparer.Ordinal);
     }
 
-    /// <summary>
-    /// Returns the spec's fields with the external etcd members' highest version added, unless that makes the spec invalid.
-    /// </summary>
+    /// <summary>Returns the spec's fields plus the external etcd members' highest version, unless that makes the spec invalid.</summary>
     private JsonObject WithEtcdOf(ClusterView view)
     {
         var version = view.Members.Select(member => ReleaseVersion.TryParse(member.Status?.Version)).Max();

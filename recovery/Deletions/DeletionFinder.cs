@@ -39,9 +39,7 @@ public sealed class DeletionFinder(BackupOpenDependencies access, BackupSource s
         return DeletionListBuilder.Of(histories, _since, kind, ns);
     }
 
-    /// <summary>
-    /// Finds the point in time before an object's newest deletion, and waits until the cluster has finished that deletion.
-    /// </summary>
+    /// <summary>Finds the point in time before an object's newest deletion, and waits until the cluster finishes that deletion.</summary>
     /// <returns>Null if the search needs older backup files, whose decryption keys the user's workstation has not sent.</returns>
     /// <exception cref="CpctlException">Exit code 2: no deleted object matches, or several do. 3: the deletion does not end.</exception>
     public async Task<FoundDeletion?> FindAsync(string kind, string name, string? ns, CancellationToken cancellationToken)

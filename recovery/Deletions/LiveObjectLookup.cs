@@ -17,9 +17,7 @@ internal sealed class LiveObjectLookup(ObjectReader reader, TimeProvider time)
     public async Task<string?> UidAsync(ObjectName name, CancellationToken cancellationToken) =>
         await GetAsync(name, cancellationToken) is { IsBeingDeleted: false } found ? found.Text("metadata", "uid") : null;
 
-    /// <summary>
-    /// Waits while the object, its namespace or its CRD is being deleted, because the object can't be recreated until that ends.
-    /// </summary>
+    /// <summary>Waits while the object, its namespace or its CRD is being deleted, as the object can't be recreated until then.</summary>
     /// <exception cref="CpctlException">Exit code 3: the deletion does not end in time.</exception>
     public async Task WaitUntilDeletedAsync(ObjectName target, Action<string> note, CancellationToken cancellationToken)
     {
@@ -39,9 +37,7 @@ internal sealed class LiveObjectLookup(ObjectReader reader, TimeProvider time)
         }
     }
 
-    /// <summary>
-    /// Builds the error that says what blocks an object's deletion: its finalizers, and conditions that list what remains.
-    /// </summary>
+    /// <summary>Builds the error that says what blocks an object's deletion: finalizers, and conditions that list what remains.</summary>
     internal static CpctlException StillDeleting(ApiObject held)
     {
         var reasons = ObjectJson

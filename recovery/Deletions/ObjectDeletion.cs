@@ -7,8 +7,7 @@ using Cpctl.Recovery.PointsInTime;
 namespace Cpctl.Recovery.Deletions;
 
 /// <summary>The start of an object's deletion: the write that set its deletionTimestamp, or else its removal from etcd.</summary>
-/// <param name="Before">The etcd revision just before the deletion began; the closest stored revision if the backup lacks that
-/// write.</param>
+/// <param name="Before">The etcd revision just before the deletion began; the closest stored one if the backup lacks that write.</param>
 /// <param name="Time">When the deletion began; the time of <paramref name="Before"/> if the backup lacks that write.</param>
 /// <param name="Cause">The deletion of the namespace, CRD or owner that cascaded to this object.</param>
 internal sealed record ObjectDeletion(TrackedObject Target, long Before, DateTimeOffset Time, DeletionStart Start, ObjectDeletion? Cause)
@@ -18,9 +17,7 @@ internal sealed record ObjectDeletion(TrackedObject Target, long Before, DateTim
     /// <summary>This deletion, followed by its direct cause and then its indirect causes.</summary>
     public IEnumerable<ObjectDeletion> Chain => Cause is null ? [this] : Cause.Chain.Prepend(this);
 
-    /// <summary>
-    /// The earliest deletion in the cascade that began while this object existed. The object is restored from just before it.
-    /// </summary>
+    /// <summary>The earliest deletion in the cascade that began while this object existed. The restore uses the state before it.</summary>
     public ObjectDeletion Origin => Chain.TakeWhile(one => Target.Created <= one.Before).LastOrDefault() ?? this;
 
     public string Command =>
@@ -67,9 +64,7 @@ public sealed record DeletionSummary(
     string Command
 )
 {
-    /// <summary>
-    /// Summarizes <see cref="TookAlong"/> as a total and the three most frequent kinds; null if the deletion did not cascade.
-    /// </summary>
+    /// <summary>Summarizes <see cref="TookAlong"/> as a total and the three most frequent kinds; null if nothing cascaded.</summary>
     public string? Extent =>
         TookAlong.Count == 0
             ? null

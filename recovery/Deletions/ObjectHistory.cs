@@ -114,10 +114,7 @@ internal sealed class ObjectHistory(IReadOnlyList<SignerSet> signers)
         return _byUid[deletion.Target.Metadata.Uid] = deletion;
     }
 
-    /// <summary>
-    /// Returns the deletion of a namespace, CRD or owner that cascades to an object. An owner counts only if all are deleted, because only
-    /// then does the garbage collector act.
-    /// </summary>
+    /// <summary>Returns the deletion that cascades to an object. The garbage collector acts only if all its owners are deleted.</summary>
     private ObjectDeletion? CauseOf(TrackedObject target)
     {
         var owners = target.Metadata.Owners.Select(uid => _byUid.GetValueOrDefault(uid)).ToList();
@@ -130,9 +127,7 @@ internal sealed class ObjectHistory(IReadOnlyList<SignerSet> signers)
         return causes.OfType<ObjectDeletion>().MinBy(cause => cause.Chain.Last().Before);
     }
 
-    /// <summary>
-    /// Decrypts a value and returns its metadata. Also records the names of its kind and, for a CRD, of the kind it defines.
-    /// </summary>
+    /// <summary>Decrypts a value and returns its metadata. Also records the names of its kind, and of the kind a CRD defines.</summary>
     private ObjectDeletionMetadata Read(string type, ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)
     {
         if (_keys.Signers != signers.Count)

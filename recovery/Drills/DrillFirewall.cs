@@ -18,8 +18,7 @@ internal sealed class DrillFirewall(NodePaths paths, TimeProvider time)
     private readonly NftCli _nft = new(["nft"], time);
 
     /// <summary>
-    /// A directory that every confined pod mounts. A reboot removes both it and the rules, so the kubelet can't restart the pods
-    /// unconfined.
+    /// A directory that every confined pod mounts. A reboot removes it with the rules, so the kubelet can't restart the pods unconfined.
     /// </summary>
     public string Marker => Path.Combine(paths.RunDirectory, "rehearsal");
 

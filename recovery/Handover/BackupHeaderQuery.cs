@@ -30,9 +30,7 @@ internal enum HeaderQueryKind
     /// <summary>Requests the file's first bytes if the location is a bundle, and otherwise a listing of the location.</summary>
     BundleOrListing,
 
-    /// <summary>
-    /// Requests a listing of the location. For a single bundle, the listing has that bundle and the segments that follow it.
-    /// </summary>
+    /// <summary>Requests a listing of the location. For a single bundle, lists that bundle and the segments that follow it.</summary>
     Listing,
 
     /// <summary>Requests the first bytes of the files that the query names.</summary>

@@ -138,8 +138,7 @@ internal sealed class FileKeyCollector(
     {
         var batches = Batches(baseBackup.AllBranchesTo(pointInTime));
 
-        // If other bundles could be chosen, request this bundle's hash to verify it now. The node gets only one bundle's key, so it can't
-        // fall back to another bundle.
+        // If other bundles could be chosen, request this one's hash to verify it now: the node gets only its key, so it can't fall back.
         var query = new BackupHeaderQuery(HeaderQueryKind.Starts, location)
         {
             Folder = baseBackup.History?.Folder,

@@ -16,9 +16,7 @@ public sealed record InPlaceArguments(string? File, IReadOnlyList<string> Identi
     /// <summary>Whether the user accepts an unsigned backup of an earlier release.</summary>
     public bool AllowUnsigned { get; init; }
 
-    /// <summary>
-    /// Whether to downgrade Kubernetes and etcd to the backup's versions, if the backup has an older Kubernetes minor version.
-    /// </summary>
+    /// <summary>Whether to downgrade Kubernetes and etcd to the backup's versions, if it has an older Kubernetes minor version.</summary>
     public bool WithVersions { get; init; }
 }
 

@@ -16,9 +16,7 @@ namespace Cpctl.Recovery.InPlace;
 /// <param name="Etcd">The release, in the format of spec.etcd.version.</param>
 internal sealed record RestoreVersionRollback(string Kubernetes, string Etcd)
 {
-    /// <summary>
-    /// Returns the versions that ran when the backup was made; null unless its Kubernetes minor version is older than the cluster's.
-    /// </summary>
+    /// <summary>Returns the versions that ran at the backup; null unless its Kubernetes minor version is below the cluster's.</summary>
     /// <param name="backup">The backup's ControlPlane, whose spec may already name the next version.</param>
     /// <param name="snapshotEtcd">The version of the etcd member that sent the snapshot.</param>
     /// <param name="present">The effective spec of the running cluster.</param>

@@ -20,8 +20,7 @@ namespace Cpctl.Recovery.Inspection;
 public static class EtcdUsageReader
 {
     /// <summary>
-    /// Measures etcd's usage from a member's snapshot. Unlike range requests, a snapshot includes the old revisions, needs no quorum, and
-    /// costs the member no memory.
+    /// Measures usage from a member's snapshot, which unlike range requests has old revisions, needs no quorum and costs etcd no memory.
     /// </summary>
     /// <exception cref="CpctlException">This is no control-plane node (exit code 2), its disk is full (3), or etcd is down (4).</exception>
     public static async Task<EtcdUsage> OfClusterAsync(NodeServices services, CancellationToken cancellationToken)
@@ -83,8 +82,7 @@ public static class EtcdUsageReader
     private static bool IsOnThisMachine(string? url) =>
         url is not null && IPAddress.TryParse(new Uri(url).IdnHost, out var address) && HostAddresses.All.Contains(address);
 
-    /// <returns>Null if the database file is unreadable, or changed because the member restarted. The caller then reads a copy, which
-    /// reveals any real damage.</returns>
+    /// <returns>Null if the file is unreadable or the member restarted. The caller then reads a copy, which shows real damage.</returns>
     private static async Task<EtcdUsage?> InPlaceAsync(EtcdMemberClient member, string data, CancellationToken cancellationToken)
     {
         try

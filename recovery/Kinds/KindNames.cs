@@ -110,10 +110,7 @@ internal sealed record KindNames(string Plural, string Group, IReadOnlyList<stri
             ? named
             : [.. known.Where(kind => kind.Categories.Contains(text, StringComparer.OrdinalIgnoreCase))];
 
-    /// <summary>
-    /// Returns the kinds that best match NAME[.VERSION][.GROUP]. An exact group ranks above a group prefix; after that, core kinds rank
-    /// first, then other built-in kinds, then custom kinds.
-    /// </summary>
+    /// <summary>Returns the best matches of NAME[.VERSION][.GROUP]: exact group before prefix, then core, built-in, custom kinds.</summary>
     private static List<KindNames> Named(string text, IReadOnlyList<KindNames> known)
     {
         var parts = text.ToLowerInvariant().Split('.');

@@ -14,9 +14,7 @@ internal sealed class LiveObjectReader(KubernetesClient client)
     /// <summary>The maximum number of concurrent requests.</summary>
     private const int AtOnce = 16;
 
-    /// <summary>
-    /// The minimum number of objects of one kind and namespace for which one list request is cheaper than a GET for each.
-    /// </summary>
+    /// <summary>The minimum number of objects of one kind and namespace for which one list is cheaper than a GET for each.</summary>
     private const int ListFrom = 4;
 
     public static Task EachAsync<T>(IEnumerable<T> items, Func<T, CancellationToken, ValueTask> work, CancellationToken token) =>

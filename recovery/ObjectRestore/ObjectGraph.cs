@@ -36,9 +36,7 @@ internal sealed class ObjectGraph(IReadOnlyList<ObjectKind> kinds, IReadOnlyList
 
     public static IEnumerable<string> OwnerUids(ApiObject obj) => obj.Owners.Select(owner => (string?)owner["uid"]).OfType<string>();
 
-    /// <summary>
-    /// Whether this is a namespace, CRD or PersistentVolume. It is restored with the objects that need it, whoever owns it.
-    /// </summary>
+    /// <summary>Whether this is a namespace, CRD or PersistentVolume, which is restored with its dependents, whoever owns it.</summary>
     public static bool IsFoundation(ApiObject obj) => obj.Kind.Id is ObjectKind.Namespaces or ObjectKind.Definitions or ObjectKind.Volumes;
 
     /// <summary>The objects without which this one can't exist: its namespace, its CRD and, for a PVC, its PersistentVolume.</summary>

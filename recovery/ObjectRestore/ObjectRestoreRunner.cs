@@ -145,9 +145,7 @@ public sealed record ObjectRestoreArguments(
     /// <summary>Whether custom resources get their status back.</summary>
     public bool KeepStatus { get; init; }
 
-    /// <summary>
-    /// Describes the deletion of the one selected object. If set, the objects that the deletion cascaded to are restored too.
-    /// </summary>
+    /// <summary>Describes the deletion of the one selected object. If set, the objects that it cascaded to are restored too.</summary>
     public string? Deletion { get; init; }
 
     /// <returns>Why the arguments conflict; null if they are valid.</returns>

@@ -2,14 +2,10 @@ using Cpctl.Recovery.Objects;
 
 namespace Cpctl.Recovery.ObjectRestore;
 
-/// <summary>
-/// Decides which of a backup's objects are restored, from their dependencies and from what the running cluster has. Pure.
-/// </summary>
+/// <summary>Decides which of a backup's objects to restore, from their dependencies and what the running cluster has. Pure.</summary>
 internal sealed class RestoreChoice
 {
-    /// <summary>
-    /// The reason shown for an object that is not restored, although the cluster lacks it and a restored object owns or needs it.
-    /// </summary>
+    /// <summary>The reason shown for an object that is skipped although the cluster lacks it and a restored one owns or needs it.</summary>
     public const string Missing = "they are not chosen";
 
     /// <summary>The longest chain of controllers to follow, such as from a claim to its pod, ReplicaSet and Deployment.</summary>
@@ -68,9 +64,7 @@ internal sealed class RestoreChoice
         return one is { IsDependent: true, LacksOwner: true } ? one : null;
     }
 
-    /// <summary>
-    /// Returns the given objects with their namespaces, CRDs and volumes and, optionally, their other missing dependencies.
-    /// </summary>
+    /// <summary>Returns the objects with their namespaces, CRDs and volumes and, optionally, their other missing dependencies.</summary>
     private HashSet<ObjectName> Reach(IEnumerable<RestoreCandidate> roots, bool followsNeeds)
     {
         var (reached, open) = (new HashSet<ObjectName>(), new Stack<RestoreCandidate>(roots));
@@ -133,8 +127,7 @@ internal sealed class RestoreChoice
                         && owner?.Past.Text("spec", "paused") != "true"
                         && Revision(owner) == Revision(one) => returns,
 
-                // Restore old revisions and an operator's pods only with their owner. If the owner still exists, it replaced them on
-                // purpose.
+                // Restore old revisions and an operator's pods only with their owner. An owner that still exists replaced them on purpose.
                 ("pods" or "replicasets.apps" or "controllerrevisions.apps", _) => stays && !one.IsNamed,
                 _ => false,
             };

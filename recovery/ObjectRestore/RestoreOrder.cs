@@ -8,10 +8,7 @@ internal static class RestoreOrder
     /// <summary>The number of waves (batches of concurrent writes) in a stage. It also bounds the sorting if owners form a cycle.</summary>
     private const int WavesPerStage = 5;
 
-    /// <summary>
-    /// Sorts the steps into waves (batches of concurrent writes). Among kinds of the same stage, an owner is written after the objects that
-    /// it owns; otherwise its controller would recreate them.
-    /// </summary>
+    /// <summary>Sorts the steps into concurrent batches. In a stage, owned objects go first, or a controller would recreate them.</summary>
     public static IEnumerable<ObjectRestoreStep> Of(IReadOnlyCollection<ObjectRestoreStep> steps)
     {
         var absent = steps.Where(step => step.Live is not { IsBeingDeleted: false });

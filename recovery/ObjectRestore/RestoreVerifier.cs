@@ -83,8 +83,7 @@ internal sealed class RestoreVerifier(KubernetesClient client, TimeProvider time
                 }
             }
 
-            // Keep waiting despite a reported failure if the workload already lacked pods in the backup: its controller reports the failure
-            // before it counts the pods that it did create.
+            // Keep waiting if the workload lacked pods in the backup too: its controller reports failure before counting the pods it made.
             var waited = time.GetElapsedTime(started);
             pending.RemoveAll(past =>
                 !podless.TryGetValue(past.Name, out var why)

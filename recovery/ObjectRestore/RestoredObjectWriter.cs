@@ -117,9 +117,7 @@ internal sealed class RestoredObjectWriter(KubernetesClient client, IReadOnlyLis
             );
     }
 
-    /// <summary>
-    /// Whether this restore, or an interrupted earlier one, has written the object but not yet its owners and postponed fields.
-    /// </summary>
+    /// <summary>Whether this restore, or an interrupted one, has written the object but not yet its owners and postponed fields.</summary>
     private static bool IsUnfinished(ObjectRestoreStep step) =>
         step.Live is { } live && (step.Action == ObjectRestoreAction.Create || live.IsWrittenBy(OwnershipPatch.Unlinked));
 

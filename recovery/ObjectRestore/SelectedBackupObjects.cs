@@ -116,9 +116,7 @@ internal sealed record SelectedBackupObjects(
             : name;
     }
 
-    /// <summary>
-    /// Removes the cluster-scoped objects that no object in the given namespaces needs or owns, and that refer to none there.
-    /// </summary>
+    /// <summary>Removes the cluster-scoped objects that nothing in the namespaces needs or owns, and that refer to nothing there.</summary>
     private static async Task RemoveForeignAsync(
         List<ApiObject> objects,
         ObjectReader reader,

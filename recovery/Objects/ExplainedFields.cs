@@ -91,9 +91,7 @@ internal static class ExplainedFields
             _ => [],
         };
 
-    /// <summary>
-    /// The fields that a create takes from the backup, but an overwrite leaves alone: they are immutable or owned by controllers.
-    /// </summary>
+    /// <summary>The fields that a create takes from the backup, but an overwrite skips: they are immutable or controller-owned.</summary>
     private static IEnumerable<string[]> Kept(ApiObject obj) =>
         Below(["metadata"], "finalizers")
             .Concat(

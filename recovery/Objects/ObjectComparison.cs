@@ -16,20 +16,14 @@ internal static class ObjectComparison
     /// <summary>Whether the live object lacks an owner, or differs in a field that is not expected to change in a restore.</summary>
     public static bool Differs(ApiObject past, ApiObject live) => LacksOwner(past, live) || Fields(past, live).Any();
 
-    /// <summary>
-    /// Whether the other object lacks one of this object's owners. Owners are matched by name, because a restore changes uids.
-    /// </summary>
+    /// <summary>Whether the other object lacks one of this object's owners. Matches them by name, because a restore changes uids.</summary>
     public static bool LacksOwner(ApiObject obj, ApiObject other) => Owners(obj).Except(Owners(other), StringComparer.Ordinal).Any();
 
-    /// <summary>
-    /// Whether Kubernetes recreates the object under another name when its owner is restored, as it does a ReplicaSet's pods.
-    /// </summary>
+    /// <summary>Whether Kubernetes recreates the object under another name when its owner is restored, like a ReplicaSet's pods.</summary>
     public static bool IsRemade(ApiObject obj) =>
         obj.Kind.Id is "pods" or "replicasets.apps" or "controllerrevisions.apps" or "endpointslices.discovery.k8s.io" && obj.Owners.Any();
 
-    /// <summary>
-    /// Returns the backup's object with the live object's values in the fields that are expected to differ. Owners are matched by name.
-    /// </summary>
+    /// <summary>Returns the backup's object with the live values in the fields expected to differ. Owners are matched by name.</summary>
     public static JsonObject HideExplained(ApiObject past, ApiObject live)
     {
         if (!Differs(past, live) && !LacksOwner(live, past))
@@ -43,8 +37,7 @@ internal static class ObjectComparison
     /// <summary>Describes each field in which a restored object unexpectedly differs from the backup.</summary>
     /// <param name="stored">The API server's response to the write, which shows what admission did.</param>
     /// <param name="live">The object as it was read afterwards, which also shows what controllers did.</param>
-    /// <param name="hasStatus">Whether the status was written too. It is compared only in the response, because controllers update
-    /// it.</param>
+    /// <param name="hasStatus">Whether the status was written too. Only the response's is compared, as controllers update it.</param>
     public static IEnumerable<string> Unexplained(ApiObject past, ApiObject stored, ApiObject live, bool hasStatus)
     {
         var status = Walk("status", past.Json["status"], stored.Json["status"])

@@ -25,9 +25,7 @@ internal sealed record ObjectKind(string Group, string Version, string Kind, str
 
     public IReadOnlyList<string> Categories { get; init; } = [];
 
-    /// <summary>
-    /// All kinds of the same API server, against which a name that the user typed is resolved; null to use the built-in kinds.
-    /// </summary>
+    /// <summary>All kinds of the same API server, used to resolve a name that the user typed; null to use the built-in kinds.</summary>
     public IReadOnlyList<KindNames>? Peers { get; init; }
 
     public KindNames Names => new(Plural, Group, [Kind, .. ShortNames]) { IsBuiltIn = !IsCustom, Categories = Categories };

@@ -136,10 +136,7 @@ internal sealed class ObjectReader
         return found.ToLookup(one => one.Key.Type, StringComparer.Ordinal);
     }
 
-    /// <summary>
-    /// Sets kind and apiVersion, which the items in a list may lack. For a CRD, also restores its original conversion webhook, which was
-    /// redirected to the running cluster so that the backup could be read.
-    /// </summary>
+    /// <summary>Sets kind and apiVersion, which list items may lack, and undoes the redirect of a CRD's conversion webhook.</summary>
     private static ApiObject Complete(ObjectKind kind, JsonObject item)
     {
         if (item["kind"] is null)

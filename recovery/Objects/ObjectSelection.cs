@@ -16,9 +16,8 @@ public sealed record ObjectSelection(
     public bool IsEverything => Namespaces.Count + Kinds.Count + Names.Count == 0 && string.IsNullOrEmpty(Selector);
 
     /// <summary>
-    /// The namespaces in which to list a kind; a null entry means all. If the user selects namespaces, cluster-scoped kinds are skipped,
-    /// except Namespace and kinds that the user named. With a label selector, APIServices are skipped: they are read directly from the
-    /// backup's snapshot, where no API server can evaluate the selector.
+    /// The namespaces in which to list a kind; a null entry means all. Selecting namespaces skips cluster-scoped kinds, except Namespace
+    /// and those the user named. A label selector skips APIServices: they come from the snapshot, with no API server to evaluate it.
     /// </summary>
     internal IReadOnlyList<string?> Scopes(ObjectKind kind) =>
         Kinds.Count > 0 && !Kinds.Any(kind.IsCalled) ? []

@@ -24,9 +24,7 @@ public sealed class NewestBackupFinder(string? at, Guid? cluster, TimeProvider t
     /// <summary>Whether this machine's environment has an S3 access key.</summary>
     public static bool HasAccessKey => S3EnvironmentConnector.HasAccessKey;
 
-    /// <summary>
-    /// Whether the search of a directory also returns all other bundles, as fallbacks in case the newest can't be opened.
-    /// </summary>
+    /// <summary>Whether a directory search also returns all other bundles, as fallbacks in case the newest can't be opened.</summary>
     public bool IncludesOlder { get; init; }
 
     /// <summary>Formats a point in time as an absolute value, which means the same later and in another time zone.</summary>
@@ -63,8 +61,7 @@ public sealed class NewestBackupFinder(string? at, Guid? cluster, TimeProvider t
             var own = cluster ?? listed.Find(bundle => bundle.IsVerified)?.Record!.Cluster;
             var past = await BackupCatalog.ReadAsync(store, listed.Where(bundle => bundle.Record?.Cluster == own), cancellationToken);
 
-            // In a directory, accept a bundle without a metadata file: `backup create` writes none. In a bucket, it is an unverified
-            // upload.
+            // In a directory, accept a bundle without a metadata file: `backup create` writes none. In a bucket, it's an unverified upload.
             var loose = at is null or Latest && !BundleStoreOpener.IsBucket(place) ? listed : [];
             return
             [

@@ -45,9 +45,7 @@ public sealed record RecoveryHostState(string Name)
 /// <param name="IsResumed">Whether the node has an unfinished recovery.</param>
 public sealed record SurvivingMember(ulong Term, ulong Index, IReadOnlyList<string> Absent, string? Objection, bool IsResumed)
 {
-    /// <summary>
-    /// The epoch of the node's etcd data: a number that grows with every restore and recovery, each of which resets Raft terms.
-    /// </summary>
+    /// <summary>The epoch of the node's etcd data: a counter raised by every restore and recovery, as they reset Raft terms.</summary>
     public long Epoch { get; init; } = 1;
 
     /// <summary>Why the node's data can't be read; null if it can.</summary>
@@ -77,9 +75,7 @@ public sealed record BackupCandidate(string Location, string? At, LastEtcdWrite?
     /// <summary>The names and addresses of the backup's nodes; null whenever <see cref="Version"/> is null.</summary>
     public IReadOnlyList<NodeNaming>? Nodes { get; init; }
 
-    /// <summary>
-    /// A warning about a deletion in progress at the backup's point in time; null if there is none, or the backup was not opened.
-    /// </summary>
+    /// <summary>A warning about a deletion in progress at the backup's point in time; null if none, or the backup was not opened.</summary>
     public string? Warning { get; init; }
 
     /// <summary>Whether the user asked for this backup by name.</summary>

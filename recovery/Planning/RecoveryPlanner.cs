@@ -104,8 +104,7 @@ public static class RecoveryPlanner
             : host.MayRunEtcd && chosen.Disk?.Present?.Contains(host.Name) != true;
 
     /// <summary>
-    /// Refuses a recovery if any surviving node sees an etcd majority, unless that node's data predates the last restore or recovery and
-    /// the node will be stopped.
+    /// Refuses a recovery if a surviving node sees an etcd majority, unless it predates the last restore or recovery and will be stopped.
     /// </summary>
     private static CpctlException? NotLost(List<RecoveryOption> disks, RecoveryOption? chosen) =>
         disks.FindAll(option =>

@@ -103,9 +103,8 @@ internal sealed class BackupCatalog(IReadOnlyList<BaseBackup> baseBackups, IRead
     public BaseBackup Choose(PointInTime pointInTime) => Require(Best(pointInTime) ?? throw BeginsLater(pointInTime), pointInTime);
 
     /// <summary>
-    /// Returns the bundle whose segments get closest to a point in time; null if all bundles are later. Between two etcd clusters, the one
-    /// that wrote last wins. The epoch (restore counter) is not reliable for this: a restore that could not read the destination may have
-    /// reused an epoch and its revisions.
+    /// Returns the bundle whose segments get closest to a point in time; null if all are later. Of two etcd clusters, the last writer wins.
+    /// The epoch (restore counter) can't decide: a restore unable to read the destination may have reused an epoch and its revisions.
     /// </summary>
     public BaseBackup? Best(PointInTime pointInTime)
     {
@@ -252,9 +251,7 @@ internal sealed record BaseBackup(BundleMetadata Record, SegmentChains Chains)
     public bool Reaches(PointInTime pointInTime) =>
         pointInTime.Revision == Record.Revision || (End is { } end && (pointInTime.IsReachedBy(end) || pointInTime.Time == end.Until));
 
-    /// <summary>
-    /// Where a newest-first search stops reading this bundle's segments: at the newer bundle, if that is of the same etcd cluster.
-    /// </summary>
+    /// <summary>Where a newest-first search stops reading this bundle's segments: at a newer bundle of the same etcd cluster.</summary>
     public PointInTime Until(BaseBackup? newer) => newer?.Etcd == Etcd ? new(null, newer.Record.Revision) : PointInTime.Latest;
 
     /// <summary>The segments that lead from the bundle to a point in time, or as far towards it as they go.</summary>

@@ -126,10 +126,7 @@ public sealed record BackupLocation(string Location, IReadOnlyList<string> Nodes
             : new BackupLocation(place, []);
     }
 
-    /// <summary>
-    /// Returns the restorable range that contains a point in time. If none does, returns a neighbouring range, so that the command runs on
-    /// that range's node and reports the gap.
-    /// </summary>
+    /// <summary>Returns the restorable range that contains a point in time, or else a neighbour, whose node then reports the gap.</summary>
     private static RestorableRangeStatus RangeOf(IReadOnlyList<RestorableRangeStatus> spans, PointInTime pointInTime) =>
         pointInTime.Time is { } time
             ? spans.LastOrDefault(span => span.From <= time) ?? spans[0]

@@ -28,9 +28,7 @@ internal sealed partial record PointInTime(DateTimeOffset? Time, long? Revision)
     /// <summary>A point in time before every change.</summary>
     public static PointInTime Oldest { get; } = new(null, 0);
 
-    /// <summary>
-    /// Whether the revision refers to the newest etcd cluster, even if the etcd from before a restore had the same revision.
-    /// </summary>
+    /// <summary>Whether the revision refers to the newest etcd cluster, even if the etcd from before a restore also had it.</summary>
     public bool IsOfLastHistory { get; init; }
 
     /// <param name="time">Supplies the time zone for a text without an offset. Without a date, the most recent such time is meant.</param>
@@ -129,9 +127,7 @@ internal sealed partial record PointInTime(DateTimeOffset? Time, long? Revision)
     )]
     private static partial Regex Zone();
 
-    /// <summary>
-    /// Matches what is removed before parsing: a weekday, a repeated space, and more fractional digits than .NET can parse.
-    /// </summary>
+    /// <summary>Matches what is removed before parsing: a weekday, a repeated space, and fractional digits that .NET can't parse.</summary>
     [GeneratedRegex(@"^(Mon|Tue|Wed|Thu|Fri|Sat|Sun),? |(?<= ) |(?<=\.[0-9]{7})[0-9]+", RegexOptions.ExplicitCapture, 1000)]
     private static partial Regex Ignored();
 }

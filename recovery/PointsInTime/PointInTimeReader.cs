@@ -186,10 +186,7 @@ internal static class PointInTimeReader
         );
     }
 
-    /// <summary>
-    /// Describes an etcd cluster that "latest" did not choose because its backups end earlier, although its epoch (restore counter) is at
-    /// least as high; null if there is none.
-    /// </summary>
+    /// <summary>Describes an etcd cluster that "latest" skipped because its backups end earlier, though its epoch is not lower.</summary>
     private static string? Superseded(BackupCatalog past, BaseBackup chosen, PointInTime pointInTime) =>
         pointInTime == PointInTime.Latest
         && past

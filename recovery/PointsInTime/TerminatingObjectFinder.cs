@@ -11,9 +11,7 @@ namespace Cpctl.Recovery.PointsInTime;
 /// <summary>Finds the namespaces and CRDs that are being deleted at a point in time, so that a restore can warn of them.</summary>
 internal static class TerminatingObjectFinder
 {
-    /// <summary>
-    /// Records, by etcd key, the revision at which a namespace's or CRD's deletion began, unless it began before the bundle.
-    /// </summary>
+    /// <summary>Records by etcd key the revision at which a namespace's or CRD's deletion began, unless it predates the bundle.</summary>
     public static void Track(Dictionary<string, long> starts, SegmentChange change, DateTimeOffset bundleTime)
     {
         var pair = StoredKeyValue.Parse(change.Pair);

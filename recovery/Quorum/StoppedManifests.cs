@@ -14,8 +14,7 @@ internal sealed class StoppedManifests(NodePaths paths, RecoveryFiles files)
     /// <summary>
     /// The order in which a recovery stops components. The operator and agent come first, because they would put removed manifests back.
     /// The scheduler is stopped because a standby survives the outage with stale caches (its watches back off for up to a minute), and
-    /// would use nodes and pods that no longer exist. The controller manager needs no stop: only its leader has caches, and the leader
-    /// exits.
+    /// would use nodes and pods that no longer exist. The controller manager needs no stop: only its leader has caches, and it exits.
     /// </summary>
     public static IReadOnlyList<string> Order { get; } =
     [ComponentNames.Agent, ComponentNames.Operator, ComponentNames.ApiServer, ComponentNames.Etcd, ComponentNames.Scheduler];

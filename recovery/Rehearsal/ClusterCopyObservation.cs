@@ -24,9 +24,7 @@ internal sealed record ClusterCopyContentSummary
     /// <summary>The number of objects, by kind.</summary>
     public Dictionary<string, int> Counts { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>
-    /// The objects written by clients other than Kubernetes' own components, by kind and by the API version that the client used.
-    /// </summary>
+    /// <summary>The objects written by clients other than Kubernetes' own components, by kind and the API version used.</summary>
     public Dictionary<(string Kind, string ApiVersion), List<ObjectName>> Written { get; } = [];
 
     /// <summary>The kinds that could not be listed, each with the reason.</summary>
@@ -34,9 +32,7 @@ internal sealed record ClusterCopyContentSummary
 
     public Dictionary<ObjectName, ApiObject> Samples { get; } = [];
 
-    /// <summary>
-    /// The result of each dry-run write of a sample object: the validation error, or null if it is valid. Other failures are omitted.
-    /// </summary>
+    /// <summary>The validation error of each sample object's dry-run write, or null if it is valid. Other failures are omitted.</summary>
     public Dictionary<(ObjectName Name, string Verb), string?> DryRuns { get; } = [];
 
     public WorkloadSnapshot Workloads { get; init; } = new();

@@ -9,14 +9,10 @@ using static Cpctl.Recovery.Rehearsal.WorkloadSnapshot;
 
 namespace Cpctl.Recovery.Rehearsal;
 
-/// <summary>
-/// Observes a copy of the cluster before and after its controllers run. It writes objects, so never use it on a live cluster.
-/// </summary>
+/// <summary>Observes a copy of the cluster before and after its controllers run. It writes, so never use it on a live cluster.</summary>
 internal static class ClusterCopyObserver
 {
-    /// <summary>
-    /// The name and field manager of the canaries: test workloads without pods, whose status shows that the controllers work.
-    /// </summary>
+    /// <summary>The name and field manager of the test workloads, which have no pods. Their status shows that controllers work.</summary>
     public const string Canary = "cpctl-rehearsal-canary";
 
     private const int SamplesOfBuiltInKind = 30;
@@ -24,9 +20,7 @@ internal static class ClusterCopyObserver
 
     private static readonly TimeSpan SettleLimit = TimeSpan.FromMinutes(2);
 
-    /// <summary>
-    /// The prefixes of Kubernetes' own field managers. They are ignored, because an upgrade moves them to newer API versions.
-    /// </summary>
+    /// <summary>The prefixes of Kubernetes' own field managers, ignored because an upgrade moves them to newer API versions.</summary>
     private static readonly string[] OwnManagers = ["kube-apiserver", "kube-controller", "kube-scheduler", "kubelet", "api-priority-and"];
 
     /// <summary>Refusals that depend on how far the API server has filled its caches, and say nothing about the object.</summary>
@@ -154,8 +148,7 @@ internal static class ClusterCopyObserver
         }
     }
 
-    /// <returns>Null if the kind's controller has observed this round's edit of the canary workload; otherwise the reason to
-    /// wait.</returns>
+    /// <returns>Null if the kind's controller has observed this round's edit of the canary; otherwise the reason to wait.</returns>
     private static async Task<string?> ApplyCanaryAsync(KubernetesClient client, ObjectKind kind, int round, CancellationToken token)
     {
         var replicas = kind.Id == DaemonSets ? "" : "\"replicas\": 0,";

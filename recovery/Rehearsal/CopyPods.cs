@@ -24,10 +24,7 @@ internal sealed record CopyPods(CopySettings Settings, string Token, DrillFiles 
 
     private const int DeadlineSeconds = 1800;
 
-    /// <summary>
-    /// The flags that are dropped because they would let the copy reach outside servers. An egress selector may even use a Unix socket,
-    /// which no packet filter sees.
-    /// </summary>
+    /// <summary>The flags that would let the copy reach outside. An egress selector's Unix socket even bypasses packet filters.</summary>
     public static IReadOnlyList<string> DroppedFlags { get; } = ["egress-selector-config-file", "etcd-servers-overrides"];
 
     /// <summary>The directory with the copy's data and rendered files.</summary>

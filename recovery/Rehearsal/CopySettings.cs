@@ -11,18 +11,13 @@ using Cpctl.StaticPods.RevisionStorage;
 
 namespace Cpctl.Recovery.Rehearsal;
 
-/// <summary>
-/// The real settings of one control-plane copy in an upgrade rehearsal, before <see cref="CopyPods"/> isolates the copy. The
-/// control copy runs the current release, and the candidate copy the new release.
-/// </summary>
+/// <summary>The real settings of one control-plane copy in an upgrade rehearsal, before <see cref="CopyPods"/> isolates it.</summary>
 /// <param name="Version">The release of the binaries, such as v1.34.3.</param>
 /// <param name="Pods">The static pods, by component.</param>
 /// <param name="Files">The configuration files that cpctl has rendered for the pods; none in a kubeadm cluster.</param>
 internal sealed record CopySettings(string Version, IReadOnlyDictionary<string, ComponentPod> Pods, IReadOnlyList<RevisionFile> Files)
 {
-    /// <summary>
-    /// Reads the current release's settings from kubeadm's manifests. The new release gets the same settings with other images.
-    /// </summary>
+    /// <summary>Reads the current release's settings from kubeadm's manifests. The new release gets the same with other images.</summary>
     public static (CopySettings Control, CopySettings Candidate) OfKubeadm(KubeadmNode node, string version)
     {
         var control = Of(null, component => StaticPodManifestFile.PodOf(node.Manifests, component), []);

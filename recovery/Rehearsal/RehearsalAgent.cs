@@ -17,9 +17,7 @@ public sealed class RehearsalAgent(
     TimeProvider time
 ) : IController
 {
-    /// <summary>
-    /// After this many failed rehearsals on one node, an automatic update proceeds without one, so that small nodes get fixes too.
-    /// </summary>
+    /// <summary>After this many failed rehearsals on a node, an automatic update goes on without one, so small nodes get fixes.</summary>
     private const int MostFailures = 5;
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(3);

@@ -134,9 +134,7 @@ internal static class RehearsalComparison
             select Finding("NodeLabel", harmful: true, $"{owner.Key}", message);
     }
 
-    /// <summary>
-    /// Finds changed defaults. Skips samples that were rewritten, as an API server does to its own roles and flow schemas at start.
-    /// </summary>
+    /// <summary>Finds changed defaults. Skips rewritten samples: an API server rewrites its own roles and flow schemas at start.</summary>
     private static IEnumerable<RehearsalFinding> Defaults(ClusterCopyContentSummary old, ClusterCopyContentSummary next) =>
         from sample in old.Samples.Values
         let other = next.Samples.GetValueOrDefault(sample.Name) ?? sample

@@ -129,9 +129,7 @@ public static class UpgradeRehearsal
         }
     }
 
-    /// <summary>
-    /// Issues the copies' certificates from new CAs, so that neither the copies nor the cluster accept the other's certificates.
-    /// </summary>
+    /// <summary>Issues the copies' certificates from new CAs, so that the copies and the cluster don't trust each other.</summary>
     private static void IssueCertificates(DrillFiles files, TimeProvider time)
     {
         var settings = new PkiSettings { Endpoint = $"127.0.0.1:{ComponentPorts.FirstOfDrills}" };

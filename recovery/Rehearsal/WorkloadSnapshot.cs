@@ -68,9 +68,7 @@ internal sealed class WorkloadSnapshot
         where now.Revision != one.Value.Revision || now.Outdated > one.Value.Outdated
         select one.Key;
 
-    /// <summary>
-    /// The pods deleted since this snapshot, except those already due for deletion because of a rollout, their node or namespace.
-    /// </summary>
+    /// <summary>The pods deleted since this snapshot, except those already due to go with a rollout, their node or namespace.</summary>
     public IEnumerable<PodSummary> Deleted(WorkloadSnapshot later) =>
         from pod in Pods
         group pod by pod.Value.Owner into siblings

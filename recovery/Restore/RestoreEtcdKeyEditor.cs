@@ -103,8 +103,7 @@ internal sealed class RestoreEtcdKeyEditor(ControlPlaneInSnapshot facts, Restore
         if (facts.ControlPlane.Status?.Updates is { } updates)
             status["updates"] = JsonSerializer.SerializeToNode(updates, ApiJson.Default.UpdatesStatus);
 
-        // Keep the status of an upgrade trial (a minor upgrade that can still be undone), but restart its timer. If the trial's time had
-        // run out, the operator would make the upgrade final before anybody could undo it.
+        // Keep an upgrade trial, but restart its timer. If that had run out, the operator would commit before anybody could undo it.
         if (facts.ControlPlane.Status?.Upgrade?.Trial is { } trial)
         {
             var upgrade = new UpgradeStatus { Trial = trial with { RunningSince = null, EndsAt = null } };

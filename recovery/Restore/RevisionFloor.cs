@@ -11,10 +11,7 @@ using Cpctl.Recovery.Segments;
 
 namespace Cpctl.Recovery.Restore;
 
-/// <summary>
-/// The highest epoch and etcd revision that a cluster is known to have had. The epoch is a counter that every restore or recovery raises. A
-/// restore or recovery must start above both values.
-/// </summary>
+/// <summary>The highest known epoch (restore counter) and etcd revision of a cluster. A restore or recovery must exceed both.</summary>
 internal sealed record RevisionFloor(long Epoch, long Revision)
 {
     public static RevisionFloor None { get; } = new(0, 0);

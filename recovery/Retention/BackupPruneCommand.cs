@@ -5,10 +5,7 @@ using Cpctl.Recovery.Destinations;
 
 namespace Cpctl.Recovery.Retention;
 
-/// <summary>
-/// <c>cpctl backup prune</c>: removes the bundles (full backups) and segments (files of the continuous backup) that the retention rules no
-/// longer keep.
-/// </summary>
+/// <summary><c>cpctl backup prune</c>: removes the full and continuous backups' files that the retention rules no longer keep.</summary>
 /// <param name="report">Receives the name of each expired bundle and the outcome of its deletion.</param>
 public sealed class BackupPruneCommand(BackupOpenDependencies access, Func<string, FileDeletionResult, Task> report)
 {

@@ -5,8 +5,7 @@ using Cpctl.Recovery.Segments;
 namespace Cpctl.Recovery.Retention;
 
 /// <summary>Decides which bundles and segments of one etcd cluster are needed to restore any point in the retention window. Pure.</summary>
-/// <param name="start">The window's start. If null, there is no window, and a segment is kept as long as any earlier bundle is
-/// kept.</param>
+/// <param name="start">The window's start. If null (no window), a segment is kept as long as any earlier bundle is.</param>
 /// <param name="isTrusted">Whether a bundle is known to be the cluster's. An untrusted bundle never causes another file to expire.</param>
 internal sealed class RetentionWindowPlanner(BackupCatalog past, DateTimeOffset? start, Func<BundleMetadata, bool> isTrusted)
 {

@@ -89,10 +89,7 @@ public sealed class UpgradeBackupCoordinator(
         }
     }
 
-    /// <summary>
-    /// Lists a revision's versions. It includes the emulated and the binary Kubernetes version, so that both starting and committing an
-    /// upgrade trial count as upgrades and wait for a backup.
-    /// </summary>
+    /// <summary>Lists a revision's versions, emulated and binary, so that both a trial's start and its commit wait for a backup.</summary>
     private static string ReleaseOf(Revision revision)
     {
         var settings = NodeSettings.Of(revision);

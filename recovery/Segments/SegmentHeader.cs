@@ -5,8 +5,7 @@ using Cpctl.Recovery.Bundles;
 namespace Cpctl.Recovery.Segments;
 
 /// <summary>
-/// The first line of a segment. It is signed by the cluster CA, but not encrypted, so that another node can read it and continue the
-/// backup.
+/// The first line of a segment. It is signed by the cluster CA but not encrypted, so that another node can continue the backup.
 /// </summary>
 internal sealed record SegmentHeader
 {

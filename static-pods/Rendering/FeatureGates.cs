@@ -11,9 +11,7 @@ internal static class FeatureGates
     public static IEnumerable<KeyValuePair<string, bool>> Ordered(ControlPlaneSpec spec) =>
         spec.ApiServer.FeatureGates.OrderBy(gate => gate.Key, StringComparer.Ordinal);
 
-    /// <summary>
-    /// Adds --feature-gates to the flags, and during an upgrade trial --emulated-version, which sets the gates' defaults.
-    /// </summary>
+    /// <summary>Adds --feature-gates and, during an upgrade trial, --emulated-version, which sets the gates' defaults.</summary>
     public static void AddTo(FlagSet flags, ControlPlaneSpec spec)
     {
         if (spec.EmulatedVersion is { } emulated)

@@ -16,17 +16,13 @@ namespace Cpctl.StaticPods.Rollouts;
 /// </summary>
 public static class RehearsalHold
 {
-    /// <summary>
-    /// The annotation that <c>cpctl upgrade approve</c> sets. Its value is the approved version and a hash of its settings.
-    /// </summary>
+    /// <summary>The annotation that <c>cpctl upgrade approve</c> sets to the approved version and a hash of its settings.</summary>
     public const string ApprovalAnnotation = "cpctl.dev/upgrade-approved";
 
     /// <summary>How long a rehearsal's result stays valid. It expires because the cluster's data keeps changing.</summary>
     private static readonly TimeSpan ResultLifetime = TimeSpan.FromDays(1);
 
-    /// <summary>
-    /// Returns why an upgrade to this version must wait; null if its rehearsal passed or was skipped, or a user approved it.
-    /// </summary>
+    /// <summary>Returns why an upgrade must wait; null if its rehearsal passed or was skipped, or a user approved the upgrade.</summary>
     /// <param name="otherwise">A clause for the message that tells what the user can do instead of approving.</param>
     public static UpdateBlocker? Of(
         ControlPlane controlPlane,

@@ -187,9 +187,7 @@ public abstract record RolloutStep(string Reason)
     /// <summary>The request for permission to disrupt a node that this rollout step needs; null if the step disrupts no node.</summary>
     public DisruptionRequest? Claim { get; init; }
 
-    /// <summary>
-    /// The Progressing condition's reason while the upgrade waits for its rehearsal (<see cref="RehearsalHold"/>); else null.
-    /// </summary>
+    /// <summary>The Progressing reason while the upgrade waits for its rehearsal (<see cref="RehearsalHold"/>); otherwise null.</summary>
     public string? RehearsalReason { get; init; }
 
     public sealed record Settled() : RolloutStep("every node runs the latest revision");

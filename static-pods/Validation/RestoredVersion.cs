@@ -13,9 +13,7 @@ public static class RestoredVersion
 
     public static string Value(long revision, string version) => string.Create(CultureInfo.InvariantCulture, $"{revision}/{version}");
 
-    /// <summary>
-    /// Returns a running revision's settings. If the revision predates the restore, the version is replaced by the backup's.
-    /// </summary>
+    /// <summary>Returns a running revision's settings, with the backup's version if the revision predates the restore.</summary>
     /// <param name="annotation">The annotation's value; null if there is none.</param>
     public static ControlPlaneSpec Baseline(string? annotation, long revision, ControlPlaneSpec settings) =>
         annotation?.Split('/') is [var newest, var version]

@@ -4,10 +4,7 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.StaticPods.Validation;
 
-/// <summary>
-/// Decides which version changes are allowed in an upgrade trial, and which must wait for the trial controller. In a trial, a new minor
-/// version emulates the old one, so that the upgrade can be undone until it is committed. Pure.
-/// </summary>
+/// <summary>Decides which version changes are allowed in an upgrade trial, and which must wait for the trial controller. Pure.</summary>
 public static class TrialRule
 {
     /// <summary>The advice on how to return to the old version after an upgrade trial has been committed.</summary>
@@ -74,9 +71,7 @@ public static class TrialRule
         return [.. FeatureGateRule.Check(binaries, []), .. ComponentFlagRule.Check(binaries)];
     }
 
-    /// <summary>
-    /// Rejects an upgrade trial while an agent is too old for it, and a return to the old minor version after its commit.
-    /// </summary>
+    /// <summary>Rejects an upgrade trial while an agent is too old for it, and a return to the old minor version after a commit.</summary>
     internal static IEnumerable<ConfigProblem> CheckInCluster(
         ControlPlaneSpec spec,
         UpgradeTrialStatus? trial,

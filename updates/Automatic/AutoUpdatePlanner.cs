@@ -31,10 +31,7 @@ internal static class AutoUpdatePlanner
         return chosen.Target != target || RehearsalHold.IsReason(chosen.Blocked?.Reason) ? chosen : next;
     }
 
-    /// <summary>
-    /// Returns why the next release must wait for its rehearsal, a test on a copy of the cluster's data. Null if it need not wait, for
-    /// example because only etcd or cpctl would change.
-    /// </summary>
+    /// <summary>Returns why the next release must wait for its rehearsal; null if it needn't, as when only etcd or cpctl changes.</summary>
     public static UpdateBlocker? Rehearsal(UpdateDecisionInput situation, IEnumerable<ControlPlaneNode> nodes)
     {
         var controlPlane = situation.ControlPlane;
@@ -71,8 +68,7 @@ internal static class AutoUpdatePlanner
 
         var obstacles = UpdateBlockerFinder.Of(situation, release).ToArray();
 
-        // Request the upgrade rehearsal only when nothing else blocks the update, so that it tests fresh data. If the update needs the
-        // user's approval, report that before all other obstacles.
+        // Request the rehearsal only when nothing else blocks the update, so it tests fresh data. Report a needed approval first, though.
         if (situation.Rehearsal is { } hold && (obstacles.Length == 0 || hold.Reason == ConditionReasons.ApprovalNeeded))
             obstacles = [hold, .. obstacles];
         return obstacles.Length > 0

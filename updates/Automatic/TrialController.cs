@@ -13,9 +13,8 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Updates.Automatic;
 
 /// <summary>
-/// Starts, verifies and ends upgrade trials, as <see cref="TrialDecision"/> decides. In a trial, a new minor version emulates the old
-/// one, so the upgrade can be undone. The controller only writes status.upgrade.trial, which changes the <see cref="EffectiveSpec"/>; other
-/// controllers roll that out. Runs in the leading operator.
+/// Starts, verifies and ends upgrade trials (reversible minor upgrades), as <see cref="TrialDecision"/> decides. It only writes
+/// status.upgrade.trial, which changes the <see cref="EffectiveSpec"/>; other controllers roll that out. Runs in the leading operator.
 /// </summary>
 public sealed partial class TrialController : ControlPlaneControllerBase
 {

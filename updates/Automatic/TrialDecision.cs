@@ -6,9 +6,8 @@ using Cpctl.StaticPods.Validation;
 namespace Cpctl.Updates.Automatic;
 
 /// <summary>
-/// Decides the next status.upgrade.trial, the state of a minor upgrade that can be undone until it is committed. Invariants: if the status
-/// and the revisions disagree, the revisions win; a commit is final; a release is blamed only for problems that the cluster did not have
-/// before. Pure.
+/// Decides the next status.upgrade.trial, the state of a reversible minor upgrade. Invariants: if the status and the revisions disagree,
+/// the revisions win; a commit is final; a release is blamed only for problems that the cluster did not have before. Pure.
 /// </summary>
 internal static class TrialDecision
 {
@@ -112,9 +111,7 @@ internal static class TrialDecision
             : trial;
     }
 
-    /// <summary>
-    /// Records the problems that predate the upgrade trial. A check that could not run may hide some, so it is retried first.
-    /// </summary>
+    /// <summary>Records the problems that predate the trial. A check that could not run may hide some, so it is retried first.</summary>
     private static UpgradeTrialStatus NoteProblems(UpgradeTrialStatus trial, VerificationResult result, TrialInput input) =>
         Problems(trial, result) is [var obstacle, ..] && result.Elapsed < Timeout(input)
             ? trial with

@@ -19,9 +19,7 @@ internal sealed record TrialInput(
     /// <summary>Whether the spec passes the operator's validation, so that an upgrade trial may begin.</summary>
     public bool IsAccepted { get; init; } = true;
 
-    /// <summary>
-    /// The result of the verification that <see cref="TrialDecision.DueVerification"/> asks for; null until it has run.
-    /// </summary>
+    /// <summary>The result of the verification that <see cref="TrialDecision.DueVerification"/> asks for; null until it has run.</summary>
     public VerificationResult? Verification { get; init; }
 
     public UpgradeTrialStatus? Trial => ControlPlane.Status?.Upgrade?.Trial;

@@ -30,8 +30,7 @@ public sealed partial class UpdateController : ControlPlaneControllerBase
     private static readonly TimeSpan VerifyRetryDelay = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// How long a cluster verification may keep failing before it is retried less often. A verification that can't run at all is retried
-    /// indefinitely.
+    /// How long a cluster verification may keep failing before it is retried less often. One that can't run at all is retried forever.
     /// </summary>
     private static readonly TimeSpan LongVerification = TimeSpan.FromMinutes(10);
 

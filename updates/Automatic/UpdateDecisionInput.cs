@@ -22,9 +22,7 @@ internal sealed record UpdateDecisionInput
     /// <summary>The obstacles that `cpctl upgrade plan` finds for the release.</summary>
     public IReadOnlyList<UpdateBlocker> Objections { get; init; } = [];
 
-    /// <summary>
-    /// Why the release must wait for its upgrade rehearsal (<see cref="AutoUpdatePlanner.Rehearsal"/>); null if it need not.
-    /// </summary>
+    /// <summary>Why the release must wait for its rehearsal (<see cref="AutoUpdatePlanner.Rehearsal"/>); null if it need not.</summary>
     public UpdateBlocker? Rehearsal { get; init; }
 
     /// <summary>The control-plane nodes' progress in installing the update's versions.</summary>

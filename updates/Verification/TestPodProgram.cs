@@ -16,9 +16,7 @@ public static class TestPodProgram
 {
     internal const int Port = 8080;
 
-    /// <summary>
-    /// The port that sends <see cref="Filler"/>. It is separate because older probes accept only the run's name on <see cref="Port"/>.
-    /// </summary>
+    /// <summary>A separate port for <see cref="Filler"/>, as older probes accept only the run's name on <see cref="Port"/>.</summary>
     private const int FillerPort = 8081;
 
     private const int Usage = 2;

@@ -47,8 +47,7 @@ internal sealed class ClusterSpecApplier(
             : complete;
 
     /// <summary>
-    /// Adjusts a complete rollout's report for an upgrade trial (an undoable minor upgrade), in which kubelets keep their version. The
-    /// rollout is complete once the trial is running. Returns null if no trial delays the kubelets. Pure.
+    /// Adjusts a complete rollout's report if an upgrade trial delays the kubelets; else null. It is complete once the trial runs. Pure.
     /// </summary>
     public static RolloutReport? WithTrial(RolloutReport complete, UpgradeTrialStatus? trial, string version) =>
         (trial?.Version == version ? trial.Phase : null) switch

@@ -57,10 +57,7 @@ internal sealed record ClusterResponse(
     /// <summary>Whether spec.controlPlane is set, so that the operator itself promotes spare workers to replace lost nodes.</summary>
     public bool HasSpares { get; init; }
 
-    /// <summary>
-    /// Describes an operation that is blocked until a third control-plane node joins or spec.rollout.allowOutage is set; null if there is
-    /// none.
-    /// </summary>
+    /// <summary>Describes an operation blocked until a third control-plane node joins or spec.rollout.allowOutage is set, if any.</summary>
     public string? Deadlock { get; init; }
 
     /// <summary>The newest backup; null if the cluster does not back up to a directory.</summary>

@@ -23,9 +23,7 @@ public static class WorkstationRequestHandler
     /// <summary>The annotation that marks a ControlPlaneNode which a cluster file has listed.</summary>
     private const string ListedAnnotation = "cpctl.dev/listed";
 
-    /// <summary>
-    /// The <see cref="ListedAnnotation"/> value if <see cref="NodeInfo.FollowsRole"/> holds; otherwise the value is "true".
-    /// </summary>
+    /// <summary>The <see cref="ListedAnnotation"/> value if <see cref="NodeInfo.FollowsRole"/> holds; otherwise it is "true".</summary>
     private const string WithRole = "with-role";
 
     public static string Describe(SurvivingMember survivor) =>

@@ -47,10 +47,7 @@ internal sealed class BackupSearch
     /// <summary>What the workstation needs to open a backup in a bucket itself; null to let a host open it.</summary>
     public BackupOpenDependencies? Access { get; init; }
 
-    /// <summary>
-    /// Whether a host has the workstation's cpctl. Another release may fail to open a good backup, so on other hosts backups are only
-    /// listed, not verified.
-    /// </summary>
+    /// <summary>Whether a host has this cpctl release. Others may fail to open a good backup, so those hosts only list backups.</summary>
     public Func<RemoteHost, bool> HasCpctl { get; set; } = _ => false;
 
     /// <summary>The errors from backup locations that could not be listed or verified.</summary>
@@ -110,9 +107,7 @@ internal sealed class BackupSearch
         return found;
     }
 
-    /// <summary>
-    /// Verifies backups, newest first by their listed time, until a valid one is at least as new as all the remaining ones.
-    /// </summary>
+    /// <summary>Verifies backups, newest first by their listed time, until a valid one is at least as new as all the rest.</summary>
     internal static async Task<List<BackupCandidate>> OpenNewestAsync(
         IEnumerable<BackupCandidate> listed,
         Func<BackupCandidate, Task<BackupCandidate>> open

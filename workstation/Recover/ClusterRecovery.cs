@@ -123,9 +123,7 @@ public sealed class ClusterRecovery(
 
     private RemoteHost Named(string? name) => Hosts.First(host => host.Facts is not null && (host.Name ?? host.Label) == name);
 
-    /// <summary>
-    /// Whether a host may have etcd data. With spec.controlPlane set, an unreachable worker may have been promoted and so counts.
-    /// </summary>
+    /// <summary>Whether a host may have etcd data. With spec.controlPlane set, an unreachable worker may have been promoted.</summary>
     private bool MayHaveData(RemoteHost host) =>
         host.IsControlPlane
         || host.Facts is { IsNode: true, Node.Role: NodeRole.ControlPlane }
@@ -281,8 +279,7 @@ public sealed class ClusterRecovery(
             }
             catch (CpctlException)
             {
-                // Continue: the host may only lack packages that are installed next, such as CA certificates. The restore reports other
-                // errors.
+                // Continue: the host may only lack packages installed next, such as CA certificates. The restore reports other errors.
                 return option.Backup!;
             }
         }

@@ -28,9 +28,7 @@ public sealed record RemoteCommand(IReadOnlyList<string> Arguments)
     /// <summary>Whether the command continues when the connection is lost. Otherwise the node interrupts it.</summary>
     public bool Continues { get; init; }
 
-    /// <summary>
-    /// Whether the same command has just run on the node. The rerun gets another id, because the first run's systemd unit may still exist.
-    /// </summary>
+    /// <summary>Whether the command has just run on the node. The rerun gets a new id, as the old systemd unit may still exist.</summary>
     public bool IsRepeated { get; init; }
 
     /// <summary>The indexes of the arguments that name a file for the command to read.</summary>

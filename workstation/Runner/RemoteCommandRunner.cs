@@ -75,8 +75,7 @@ public sealed class RemoteCommandRunner(
     }
 
     /// <summary>
-    /// Opens another connection to the running command. Does nothing while disconnected, because connecting then might start the command
-    /// again.
+    /// Opens another connection to the running command. Does nothing while disconnected, as connecting might start the command again.
     /// </summary>
     internal Task ConnectAsync(Stream input, Stream output, CancellationToken cancellationToken) =>
         _attached?.RelayAsync(_id, _node, input, output, cancellationToken) ?? Task.CompletedTask;

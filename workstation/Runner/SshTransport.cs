@@ -131,9 +131,7 @@ public sealed class SshTransport(HostsFile file, SshOptions options, TimeProvide
         return (best.Host, best.Name);
     }
 
-    /// <summary>
-    /// Throws if the host belongs to another cluster. A matching CA or endpoint is enough, because either may have changed.
-    /// </summary>
+    /// <summary>Throws if the host belongs to another cluster. A matching CA or endpoint is enough, as either may have changed.</summary>
     private void RequireOwn(HostSurveyResult facts)
     {
         var known = RemoteCredentialCheck.Authorities(Cluster?.AuthorityPem).Select(AuthorityPin.Of).ToList();

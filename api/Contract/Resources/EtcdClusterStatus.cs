@@ -73,9 +73,7 @@ public sealed record EtcdMemberLatency
     /// <summary>The member's round-trip time to the nearest voters that form a quorum with it.</summary>
     public int NetworkMilliseconds { get; set; }
 
-    /// <summary>
-    /// The mean request delay caused by this member's process stalling; 0 unless clearly above the least stalled member's.
-    /// </summary>
+    /// <summary>The mean request delay from stalls of this member's process; 0 unless clearly above the least stalled member's.</summary>
     public int StallMilliseconds { get; set; }
 
     /// <summary>Whether the etcd member has been slow in consecutive measurements.</summary>

@@ -3,8 +3,7 @@ using System.Globalization;
 namespace Cpctl.Api.Contract.Resources;
 
 /// <summary>
-/// The ControlPlane annotation with which a user commits or undoes a trial (a reversible minor upgrade). Its value includes the trial's
-/// start time, so that a leftover annotation can't end a later trial.
+/// The ControlPlane annotation that commits or undoes an upgrade trial. Its value has the trial's start time, so it can't end a later one.
 /// </summary>
 public static class UpgradeTrialAnnotation
 {

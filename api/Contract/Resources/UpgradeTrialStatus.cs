@@ -28,9 +28,7 @@ public sealed record UpgradeTrialStatus
     /// <summary>The time since which every control-plane node has run <see cref="Version"/>; null until all of them do.</summary>
     public DateTimeOffset? RunningSince { get; set; }
 
-    /// <summary>
-    /// The health checks that already failed before the trial (see <see cref="UpdateTarget.KnownProblems"/>); null until they have run.
-    /// </summary>
+    /// <summary>The health checks that failed before the trial (see <see cref="UpdateTarget.KnownProblems"/>); null until run.</summary>
     public IReadOnlyList<string>? KnownProblems { get; set; }
 
     /// <summary>Whether the trial was undone, so nodes stay at <see cref="From"/> while <see cref="Version"/> is still requested.</summary>

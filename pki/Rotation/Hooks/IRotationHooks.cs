@@ -6,9 +6,7 @@ namespace Cpctl.Pki.Rotation.Hooks;
 /// </summary>
 internal interface IRotationHooks
 {
-    /// <summary>
-    /// Reports which of the old and new keys are accepted and used by parties other than control-plane nodes, such as workers.
-    /// </summary>
+    /// <summary>Reports which old and new keys are accepted and used by parties other than control-plane nodes, such as workers.</summary>
     Task<IReadOnlyList<NodeTrustState>> OthersAsync(RotationContext context, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<NodeTrustState>>([]);
 

@@ -22,8 +22,7 @@ internal sealed record LegacyServiceAccountToken(string Content, string Claims, 
     private const string Issuer = "kubernetes/serviceaccount";
     private const string ClaimPrefix = "kubernetes.io/serviceaccount/";
 
-    /// <returns>The Secret's token; null if it has none, or the token was not issued for this Secret, in which case API servers reject
-    /// it.</returns>
+    /// <returns>The Secret's token; null if it has none, or one that was not issued for this Secret, which API servers reject.</returns>
     internal static LegacyServiceAccountToken? Of(Secret secret)
     {
         if (

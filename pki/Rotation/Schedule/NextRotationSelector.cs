@@ -75,8 +75,7 @@ internal sealed class NextRotationSelector(
             }
             : new KeyRotationStatus
             {
-                // Keys imported from kubeadm (generation 0) may include retired keys. The rotation that drops them must not take the id of
-                // a user's request, which would then count as done.
+                // The rotation that drops retired kubeadm keys (generation 0) must not use a user's request id and so mark it as done.
                 Id =
                     unfinished.Name == request.Name && !(isAsked && signers.Generation == 0) ? request.Id : $"resumed-{signers.Generation}",
                 Name = unfinished.Name,

@@ -39,8 +39,7 @@ internal sealed class S3ObjectStream(S3Connection connection, string name, TimeP
             Key = connection.Location.KeyOf(name),
             EtagToMatch = _tag,
 
-            // Always request a range; otherwise the SDK verifies the ETag as an MD5, which can make Dispose throw. cpctl verifies a SHA-256
-            // instead.
+            // Always request a range, or the SDK verifies the ETag as an MD5, which can make Dispose throw. cpctl checks a SHA-256 instead.
             ByteRange = _length is { } length ? new ByteRange(_position, length - 1) : new ByteRange("bytes=0-"),
         };
         try

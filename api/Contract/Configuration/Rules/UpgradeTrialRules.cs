@@ -2,10 +2,7 @@ using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Api.Contract.Configuration;
 
-/// <summary>
-/// Validates spec.upgrade.trial (a reversible minor upgrade in which the new release emulates the old one). Rejects the flags that could
-/// make the new release store data that the old release can't read.
-/// </summary>
+/// <summary>Validates spec.upgrade.trial. Rejects flags that could make the new release store data that the old one can't read.</summary>
 internal static class UpgradeTrialRules
 {
     private static readonly string[] Flags =
