@@ -1,6 +1,6 @@
 using System.CommandLine;
 using Cpctl.Cli.Services;
-using Cpctl.KubeClient;
+using Cpctl.KubeClient.Http;
 
 namespace Cpctl.Cli.Options;
 
