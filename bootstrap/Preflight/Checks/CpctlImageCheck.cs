@@ -17,10 +17,10 @@ internal static class CpctlImageCheck
             :
             [
                 Finding.Error(
-                    "no image for cpctl's agent and operator: none is set, none was found in containerd, "
+                    "no image for cpctl's agent and operator: none is set, containerd has no image of this version or has several, "
                         + "and only a release of cpctl knows a registry",
-                    "Load the image (cpctl images load FILE) and run the same command again once containerd answers. "
-                        + "Or specify one that can be pulled in spec.images.cpctl (for a new cluster: --image)."
+                    "Name the image in spec.images.cpctl (for a new cluster: --image). "
+                        + "Or load it (cpctl images load FILE), and run the same command again once containerd answers."
                 ),
             ];
 }
