@@ -74,6 +74,9 @@ public static class CpctlImage
             [var only] => only,
             _ when released is not null => found.FirstOrDefault(tag => released.StartsWith($"{tag}@", StringComparison.Ordinal))
                 ?? released,
+
+            // The package's image has the plain version as its tag. Other builds of that version have a suffix.
+            _ when found.Where(tag => tag.EndsWith($":{version}", StringComparison.Ordinal)).ToList() is [var plain] => plain,
             [] => throw new CpctlException(
                 ExitCode.BadInput,
                 "no image for cpctl's agent and operator",

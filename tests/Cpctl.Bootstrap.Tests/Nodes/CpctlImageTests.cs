@@ -25,6 +25,10 @@ public sealed class CpctlImageTests
     public async Task Find_OneMatches_IsIt() =>
         Assert.Equal("local/cpctl:0.1.0-a", await FindAsync("registry.k8s.io/etcd:3", "local/cpctl:0.1.0-a", "local/cpctl:0.0.9"));
 
+    [Fact]
+    public async Task Find_ThePackagesImageBesideAnotherBuild_IsThePackages() =>
+        Assert.Equal("cpctl.invalid/cpctl:0.1.0", await FindAsync("local/cpctl:0.1.0-a", "cpctl.invalid/cpctl:0.1.0"));
+
     [Theory]
     [InlineData("no image")]
     [InlineData("several images", "local/cpctl:0.1.0-a", "local/cpctl:0.1.0-b")]
