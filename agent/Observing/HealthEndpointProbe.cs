@@ -32,7 +32,9 @@ public sealed class HealthEndpointProbe : IDisposable
         }
         catch (Exception e) when (e is HttpRequestException or TaskCanceledException && !cancellationToken.IsCancellationRequested)
         {
-            return $"{url} does not answer: {(e.InnerException ?? e).Message}";
+            return e is TaskCanceledException
+                ? $"{url} does not answer in time"
+                : $"{url} does not answer: {(e.InnerException ?? e).Message}";
         }
     }
 

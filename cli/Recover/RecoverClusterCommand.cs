@@ -100,7 +100,7 @@ internal static class RecoverClusterCommand
             table.Add(host, name, state);
         table.Write(output);
         output.WriteLine();
-        foreach (var step in proposal.Steps.DefaultIfEmpty("etcd has its quorum, and no host is free to replace a node."))
+        foreach (var step in proposal.Steps.DefaultIfEmpty("No step is proposed: etcd has its quorum, and no new host waits to join."))
             output.WriteLine($"{step}");
         if (proposal.Rejected.Count > 0)
         {

@@ -119,7 +119,7 @@ public sealed class DeletionFinder(BackupOpenDependencies access, BackupSource s
                 + $"; it reaches until {Rfc3339.Seconds(end)}",
             exists
                 ? "To undo a change, find it with `cpctl backup log`, and use `cpctl restore objects --at MOMENT --overwrite`."
-                : $"{(hint.Length == 0 ? "Check the name." : hint)} `cpctl undelete` lists recent deletions."
+                : $"{(hint.Length == 0 ? "Check the name." : hint)} `cpctl undelete` lists recent deletions; --from reads another backup."
         );
 
     /// <summary>Reads the bundles, newest first, each with the segments (files of etcd changes) between it and the next bundle.</summary>

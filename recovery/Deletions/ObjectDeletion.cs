@@ -30,7 +30,7 @@ internal sealed record ObjectDeletion(TrackedObject Target, long Before, DateTim
         var (origin, time) = (Origin, $"{Rfc3339.Seconds(Origin.Time)}, {InPlacePlanText.Age(now - Origin.Time)} ago");
         return origin.Start switch
         {
-            DeletionStart.Later => $"The deletion of {Name} is not among the stored changes. The newest backup that has it is of {time}.",
+            DeletionStart.Later => $"The time of the deletion of {Name} is not recorded. The newest backup that has it is of {time}.",
             DeletionStart.Earlier => $"The deletion of {origin.Name} began before the backup of {time}, which lacks what was gone by then.",
             _ when origin.Name == Name => $"{Name} was deleted at {time}.",
             _ => $"{Name} was deleted with {origin.Name} at {time}. `{origin.Command}` restores all of that.",

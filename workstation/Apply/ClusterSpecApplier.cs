@@ -156,7 +156,7 @@ internal sealed class ClusterSpecApplier(
         {
             run.Notes.Add(
                 $"These kubelets are not {state.Version}: {names}. This command upgrades only {StagedKubelet.Installed} of the file's "
-                    + "hosts; for a package, set spec.kubelet.source."
+                    + "hosts; for a package, set spec.kubelet.source to {type: Package}."
             );
         }
     }
