@@ -95,7 +95,8 @@ public sealed partial class OperatorWatch(
 
     private async Task ReportAsync(ControlPlane current, CancellationToken cancellationToken)
     {
-        var why = OperatorDownStatusBuilder.Why(await client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken));
+        var nodes = await client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, $"!{WellKnownNames.WorkerLabel}", cancellationToken);
+        var why = OperatorDownStatusBuilder.Why(nodes);
         if (OperatorDownStatusBuilder.Patch(current, why, time.GetUtcNow()) is { } patch)
         {
             await client.MergePatchStatusAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, patch, cancellationToken);

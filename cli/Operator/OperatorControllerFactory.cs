@@ -125,6 +125,7 @@ internal sealed class OperatorControllerFactory(
                 recorder,
                 caches.ControlPlanes,
                 caches.Nodes,
+                caches.KubeNodes,
                 new ReencryptionClients(
                     new EtcdValueReader(EtcdCredentialFiles.Operator(paths), () =>
                         KnownEtcdEndpoints.Of(caches.Nodes.List(), caches.ControlPlanes.Get(null, ControlPlane.OnlyName))

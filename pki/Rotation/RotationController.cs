@@ -30,6 +30,7 @@ public sealed class RotationController : ControlPlaneControllerBase
     /// <param name="recorder">Records an Event for each step.</param>
     /// <param name="controlPlanes">The informer for the ControlPlane. The caller runs all informers.</param>
     /// <param name="nodes">Every ControlPlaneNode.</param>
+    /// <param name="kubeNodes">Every Node.</param>
     /// <param name="storage">Access to the encrypted objects in etcd.</param>
     /// <param name="keysOf">Looks up the keys in a revision by its number; null if the revision predates all rotations.</param>
     /// <param name="node">The operator's own node.</param>
@@ -39,6 +40,7 @@ public sealed class RotationController : ControlPlaneControllerBase
         EventRecorder recorder,
         Informer<ControlPlane> controlPlanes,
         Informer<ControlPlaneNode> nodes,
+        Informer<KubeNode> kubeNodes,
         ReencryptionClients storage,
         Func<long, ClusterKeysStatus?> keysOf,
         OperatorNodeIdentity node,
@@ -51,10 +53,11 @@ public sealed class RotationController : ControlPlaneControllerBase
         _published = new OperatorSignersSecret(client, recorder, nodes, node, logger);
         _evicted = new EvictedNodes(client);
         _report = new RotationReporter(client, recorder, time);
+        var workers = new WorkerTrustStateReader(client, kubeNodes.List, nodes.List);
         _rotator = new KeyRotator(
             new Dictionary<string, IRotationHooks>(StringComparer.Ordinal)
             {
-                [RotationName.Cluster] = new ClusterCaRotationHooks(client, time),
+                [RotationName.Cluster] = new ClusterCaRotationHooks(client, workers, time),
                 [RotationName.FrontProxy] = new ExtensionApiCaHooks(client, CaKind.FrontProxy, ExtensionApiCaHooks.FrontProxies),
                 [RotationName.ServiceAccount] = new TokenRotationHooks(client, time, logger),
                 [RotationName.Encryption] = new ReencryptionHooks(storage, time, logger),

@@ -24,7 +24,7 @@ internal sealed class RotationObserver(IKubernetesClient client, Func<long, Clus
         CancellationToken cancellationToken
     )
     {
-        var nodes = (await client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken))
+        var nodes = (await client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, $"!{WellKnownNames.WorkerLabel}", cancellationToken))
             .Where(node => node.Spec.Role == NodeRoles.ControlPlane)
             .ToList();
         var known = nodes.Select(node => node.Metadata.Name).ToHashSet(StringComparer.Ordinal);

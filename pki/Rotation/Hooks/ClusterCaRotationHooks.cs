@@ -9,7 +9,7 @@ namespace Cpctl.Pki.Rotation.Hooks;
 /// <summary>
 /// Rotation hooks for the other parties that trust the cluster CA: workers, pods, extension API servers and joining nodes.
 /// </summary>
-internal sealed class ClusterCaRotationHooks(IKubernetesClient client, TimeProvider time) : IRotationHooks
+internal sealed class ClusterCaRotationHooks(IKubernetesClient client, WorkerTrustStateReader workers, TimeProvider time) : IRotationHooks
 {
     /// <summary>
     /// How long to wait for connections with old client certificates to close. They would break when the old CA is dropped, because the API
@@ -20,7 +20,6 @@ internal sealed class ClusterCaRotationHooks(IKubernetesClient client, TimeProvi
 
     private readonly ExtensionApiCaHooks _extensions = new(client, CaKind.Cluster, ExtensionApiCaHooks.Clients);
     private readonly PodTrustedCaReader _pods = new(client);
-    private readonly WorkerTrustStateReader _workers = new(client);
 
     /// <summary>
     /// How long to wait for pods to receive the new CA. A kubelet updates a mounted ConfigMap or Secret within its syncFrequency (one
@@ -37,7 +36,7 @@ internal sealed class ClusterCaRotationHooks(IKubernetesClient client, TimeProvi
 
     public async Task<IReadOnlyList<NodeTrustState>> OthersAsync(RotationContext context, CancellationToken cancellationToken) =>
         [
-            .. await _workers.ReadAsync(context, cancellationToken),
+            .. await workers.ReadAsync(context, cancellationToken),
             .. await _pods.ReadAsync(context.KeyRing, cancellationToken),
             .. await _extensions.OthersAsync(context, cancellationToken),
         ];

@@ -125,6 +125,7 @@ internal sealed class SimulatedRotation : IDisposable
                 new EventRecorder(Cluster.Kubernetes, "cpctl-operator", "cp1", Cluster.Time, NullLogger.Instance),
                 caches.ControlPlanes,
                 caches.Nodes,
+                caches.KubeNodes,
                 new ReencryptionClients(Values, work => work(Cluster.Kubernetes)),
                 number => caches.Revisions.Find(number) is { } revision ? RevisionKeys.Of(revision) : null,
                 new OperatorNodeIdentity(_nodes[0].Name, () => _nodes[0].Key, () => _nodes[0].Signers, RotatingNode.TestEndpoint),

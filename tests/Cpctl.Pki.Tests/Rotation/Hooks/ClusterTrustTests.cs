@@ -18,13 +18,14 @@ public sealed class ClusterTrustTests : IDisposable
     private readonly FakeKubernetes _api = new();
     private readonly FakeTimeProvider _time = new(new DateTimeOffset(2026, 1, 1, 12, 0, 0, TimeSpan.Zero));
     private readonly KeyRotationStrategy _line = RotationStrategies.Find(RotationName.Cluster)!;
+    private readonly List<ControlPlaneNode> _cached = [];
     private readonly SignerSet _published;
     private readonly ClusterCaRotationHooks _sut;
 
     public ClusterTrustTests()
     {
         _published = _line.Publish(_node.Signers, _node.Settings, _node.Time);
-        _sut = new ClusterCaRotationHooks(_api, _time);
+        _sut = new ClusterCaRotationHooks(_api, new WorkerTrustStateReader(_api, () => [], () => _cached), _time);
     }
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -80,6 +81,27 @@ public sealed class ClusterTrustTests : IDisposable
         var worker = Assert.Single(await _sut.OthersAsync(Context(_published), Token));
         Assert.True(worker.IsReadyFor(ring.Next!));
         Assert.False(worker.HasMovedTo(ring.Next!));
+    }
+
+    [Fact]
+    public async Task Others_CachedWorkerLags_ListsNodesOnlyOnceItIsReady()
+    {
+        await PutAsync(ResourceTypes.ControlPlaneNodes, Worker("uncached", null));
+        var lists = 0;
+        _api.Refuse = (verb, path) =>
+        {
+            lists += verb == "list" && path.EndsWith("nodes", StringComparison.Ordinal) ? 1 : 0;
+            return null;
+        };
+        var context = Context(_line.Activate(_published));
+        _cached.Add(Worker("w1", null));
+        Assert.Equal("w1", Assert.Single(await _sut.OthersAsync(context, Token)).Name);
+        Assert.Equal(0, lists);
+
+        var keys = new ClusterKeysStatus { Lines = [new KeyRingStatus { Name = RotationName.Cluster, Active = context.KeyRing.Active }] };
+        _cached[0] = Worker("w1", new ControlPlaneNodeStatus { LastHeartbeat = _time.GetUtcNow(), Keys = keys });
+        Assert.Equal("uncached", Assert.Single(await _sut.OthersAsync(context, Token)).Name);
+        Assert.Equal(2, lists);
     }
 
     [Fact]
