@@ -9,7 +9,7 @@ using Cpctl.Workstation.Files;
 namespace Cpctl.Cli;
 
 /// <summary>
-/// Makes every command that changes something (recognized by having a --dry-run option) first print which cluster it targets. A command
+/// Makes every command that changes something (<see cref="ParsedCommandLine.IsWrite"/>) first print which cluster it targets. A command
 /// that uses a kubeconfig does so when <see cref="ClusterConnection"/> reads that file; for the others, this class prints it.
 /// </summary>
 internal static class TargetClusterNoticeHook
@@ -21,7 +21,7 @@ internal static class TargetClusterNoticeHook
     {
         var command = parsed.CommandResult.Command;
         var path = CommandNameFormatter.Of(command);
-        var isWrite = parsed.Action == command.Action && command.Options.Any(option => option.Name == "--dry-run");
+        var isWrite = parsed.Action == command.Action && new ParsedCommandLine(parsed).IsWrite;
 
         // Print no target for read-only commands, or for a restore on a new machine, whose kubeconfig only supplies a bucket's settings.
         if (!isWrite || (path == "restore" && Given("--in-place") is null))

@@ -138,6 +138,7 @@ internal static class BackupCommand
             "Also restore the backup beside the running cluster and compare the result. Runs on a control-plane node."
         );
         var at = command.AddOption(PointInTimeOptions.At());
+        var dryRun = command.AddOption(CommonOptions.DryRun("With --drill: show what would be restored, and where. Changes nothing."));
         command.Validators.Add(parsed =>
         {
             if (parsed.GetValue(at) is not null && !parsed.GetValue(drill))
@@ -150,6 +151,8 @@ internal static class BackupCommand
                 var source = new BackupSource(location, parsed.GetValue(at), parsed.GetValue(identity) ?? []);
                 if (!parsed.GetValue(drill))
                     return await new OfflineInspectHandler(services).VerifyAsync(location, source.Identities, cancellationToken);
+                if (parsed.GetValue(dryRun))
+                    return await DrillDryRun.RunAsync(services, source, cancellationToken);
 
                 var restore = new BackupDrillCommand(services.Backups, services.Console.Out, services.Console.Error);
                 await restore.RunAsync(source, cancellationToken);
@@ -173,7 +176,8 @@ internal static class BackupCommand
             """
         );
         var output = command.AddRequired("--output", "FILE", "File to write the key to. It must not exist.", "-o");
-        command.SetAction((parsed, _) => new BackupKeygenHandler(services).RunAsync(parsed.GetValue(output)!));
+        var dryRun = command.AddOption(CommonOptions.DryRun("Check that the file does not exist. Writes nothing."));
+        command.SetAction((parsed, _) => new BackupKeygenHandler(services).RunAsync(parsed.GetValue(output)!, parsed.GetValue(dryRun)));
         return command;
     }
 

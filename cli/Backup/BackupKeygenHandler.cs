@@ -15,9 +15,15 @@ internal sealed class BackupKeygenHandler(CliServices services)
     /// <returns>Exit code 0. Standard output holds only the recipient (the public key).</returns>
     /// <exception cref="CpctlException">Exit code 3: the file exists. Replacing a key would make the backups encrypted to it
     /// unreadable.</exception>
-    public async Task<int> RunAsync(string file)
+    public async Task<int> RunAsync(string file, bool dryRun)
     {
         NoOverwriteFile.RequireAbsent(file, MayBeTheOnlyKey, "Choose another name, or move the file first.");
+        if (dryRun)
+        {
+            await services.Console.Error.WriteLineAsync($"A new key would be written to {file}.");
+            return (int)ExitCode.Done;
+        }
+
         var identity = AgeIdentity.Create();
         NoOverwriteFile.Write(file, identity.ToKeyFile(services.Time.GetUtcNow()), FileModes.Secret);
         await services.Console.Error.WriteLineAsync(

@@ -25,7 +25,7 @@ internal static class ConfigInitCommand
             Examples:
               cpctl config init --hosts admin@10.0.0.1 admin@10.0.0.2 admin@10.0.0.3
               cpctl config init --virtual-ip 10.0.0.10
-              cpctl config init prod.yaml --kubernetes v1.36.2 --endpoint api.example.org:6443 --recipient age1…
+              cpctl config init prod.yaml --version v1.36.2 --endpoint api.example.org:6443 --recipient age1…
               echo 'spec: {imageRepository: registry.example.org}' | cpctl config init --patch -
             """
         );
@@ -40,7 +40,7 @@ internal static class ConfigInitCommand
             }
         );
         var version = command.AddText(
-            "--kubernetes",
+            "--version",
             "vX.Y.Z",
             $"Version of Kubernetes. [default: that of the kubelet; for hosts without one, {SupportedReleases.TestedKubernetes}]"
         );

@@ -122,7 +122,7 @@ internal sealed class ConfigInitHandler(CliServices services)
             ?? throw Bad(
                 "the version of Kubernetes is not known",
                 "this machine has no kubelet that tells it",
-                "Give it with --kubernetes vX.Y.Z, or name the cluster's machines with --hosts."
+                "Give it with --version vX.Y.Z, or name the cluster's machines with --hosts."
             );
         return (given with { Version = version }, null);
     }

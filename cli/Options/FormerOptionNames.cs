@@ -15,7 +15,7 @@ internal static class FormerOptionNames
         ("--ca-cert-hash", ["--authority-pin"], ["backup open", "backup diff", "restore", "restore objects", "recover"]),
         ("--ttl", ["--valid-for"], ["certs break-glass", "release build"]),
         ("--ttl", ["--for"], ["backup open"]),
-        ("--version", ["--kubernetes"], ["upgrade plan", "upgrade rehearse"]),
+        ("--version", ["--kubernetes"], ["config init", "upgrade plan", "upgrade rehearse"]),
         ("--etcd", ["--etcd-version"], ["upgrade plan"]),
         ("--registry-credentials", ["--credentials"], ["images pull", "release build", "release verify", "release publish"]),
         ("--pki", ["--authorities"], ["bootstrap", "certs rotate"]),
@@ -43,7 +43,7 @@ internal static class FormerOptionNames
     /// <summary>Translates an option to its former name when forwarding a command, because the node's cpctl may be older.</summary>
     public static string ForNode(ParseResult parsed, System.CommandLine.Parsing.Token token) =>
         Of(parsed.CommandResult.Command)
-            // Forward --version unchanged: every cpctl release accepts that name, and no older one accepts its alias --kubernetes.
+            // Forward --version unchanged: in the commands that run on a node, older releases accept only that name.
             .Where(former => former.Option.Name != "--version")
             .Where(former => token.Type == TokenType.Option && former.Option.Aliases.Append(former.Option.Name).Contains(token.Value))
             .Select(former => former.Alias)

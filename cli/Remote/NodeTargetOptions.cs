@@ -94,7 +94,7 @@ internal sealed class NodeTargetOptions
         // Otherwise the file's hosts could be combined with another cluster's kubeconfig.
         var isOnNode = Directory.Exists(paths.StateDirectory) || File.Exists(paths.KubeletKubeconfig) || File.Exists(paths.AdminKubeconfig);
         if (file is null && given.IsDefault && !isOnNode)
-            file = FileOfVariable(parsed.CommandResult.Command);
+            file = FileOfVariable(line.IsWrite);
         _kubeconfig.OfClusterFile = file is null ? null : HostsFile.KubeconfigOf(file);
         var hasOnlySsh =
             place == CommandLocation.NewHost || (file is not null && given.IsDefault && !File.Exists(_kubeconfig.OfClusterFile));
@@ -125,16 +125,17 @@ internal sealed class NodeTargetOptions
 
     /// <summary>
     /// Runs <c>certs renew --kubeadm</c> over ssh on each control-plane host in turn. API servers that were down are awaited in a second
-    /// pass, because etcd has no quorum until most hosts are renewed. The run stops early only if a host fails after its renewal.
+    /// pass, because etcd has no quorum until most hosts are renewed. The run stops early only if the command fails on a host.
     /// </summary>
     private async Task<int> RenewOnEachHostAsync(ParseResult parsed, string file, ClusterTarget? cluster, CancellationToken token)
     {
         var (line, worst) = (new ParsedCommandLine(parsed), 0);
         List<string> hosts = line.Value("--node") is { } only ? [only] : [.. (await HostsFile.ReadAsync(file, token)).ControlPlaneHosts];
-        string?[] consumed = [.. Consumed(parsed), "--node"];
+        if (hosts.Count == 0)
+            throw new CpctlException(ExitCode.BadInput, "nothing was renewed", $"{file} has no control-plane host", "Add them to it.");
         foreach (var host in hosts.ToArray())
         {
-            var code = await OnHostAsync(host, consumed, ["--first-pass"]);
+            var code = await OnHostAsync(host, "--first-pass");
             if (code == (int)ExitCode.Failed)
                 return code;
             if (code != 0)
@@ -142,31 +143,35 @@ internal sealed class NodeTargetOptions
             worst = Math.Max(worst, code);
         }
 
-        foreach (var host in hosts.Where(_ => !line.HasFlag("--dry-run") && !line.HasFlag("--no-wait")))
-            worst = Math.Max(worst, await OnHostAsync(host, [.. consumed, "--name"], []));
-        return worst;
+        if (hosts.Count == 0 || line.HasFlag("--dry-run"))
+            return worst;
+        foreach (var host in hosts.Where(_ => !line.HasFlag("--no-wait")))
+            worst = Math.Max(worst, await OnHostAsync(host, "--second-pass"));
 
-        async Task<int> OnHostAsync(string host, string?[] without, string[] added)
+        // Exit codes 2 and 3 promise that nothing was changed, but other hosts may have been renewed.
+        return (ExitCode)worst is ExitCode.BadInput or ExitCode.Refused ? (int)ExitCode.Failed : worst;
+
+        async Task<int> OnHostAsync(string host, string pass)
         {
             try
             {
-                var carried = new CommandForwarder(_services, parsed, _placement, without) { IsApiDown = true, Added = added };
+                string?[] consumed = [.. Consumed(parsed), "--node"];
+                var carried = new CommandForwarder(_services, parsed, _placement, consumed) { IsApiDown = true, Added = [pass] };
                 return await carried.RunAsync(host, cluster, file, _ssh!.Of(parsed), token);
             }
-            catch (CpctlException e) when (e.Code == ExitCode.Unreachable)
+            catch (CpctlException e) when (e.Code != ExitCode.Failed)
             {
-                await _services.Console.Error.WriteLineAsync($"warning: {host} is left out: {e.Message}");
+                await _services.Console.Error.WriteLineAsync($"warning: {host} is left out: {e.Message}\n{e.Remedy}");
                 return (int)e.Code;
             }
         }
     }
 
     /// <exception cref="CpctlException">Exit code 2: the command writes, and $KUBECONFIG and the cluster file disagree.</exception>
-    private string? FileOfVariable(Command command)
+    private string? FileOfVariable(bool isWrite)
     {
         if (_services.Host.Variable(FileVariable) is not { Length: > 0 } file)
             return null;
-        var isWrite = command.Options.Any(option => option.Name == "--dry-run");
         var kubeconfig = _services.Host.Variable("KUBECONFIG");
         return isWrite && !string.IsNullOrEmpty(kubeconfig) && Path.GetFullPath(kubeconfig) != HostsFile.KubeconfigOf(file)
             ? throw new CpctlException(

@@ -7,6 +7,9 @@ namespace Cpctl.Cli.Remote;
 /// <summary>Looks up the options and arguments of a parsed command line by the names in <see cref="CommandPlacementTable"/>.</summary>
 internal sealed class ParsedCommandLine(ParseResult parsed)
 {
+    /// <summary>Whether the command changes something: it has a --dry-run option, and its --drill option, if any, is given.</summary>
+    public bool IsWrite => HasOption("--dry-run") && (!HasOption("--drill") || HasFlag("--drill"));
+
     public bool HasFlag(string name) =>
         parsed.CommandResult.Command.Options.OfType<Option<bool>>().Any(flag => flag.Name == name && parsed.GetValue(flag));
 
@@ -33,6 +36,8 @@ internal sealed class ParsedCommandLine(ParseResult parsed)
             ),
         ];
     }
+
+    private bool HasOption(string name) => parsed.CommandResult.Command.Options.Any(option => option.Name == name);
 
     private static string? NameOf(SymbolResult result) =>
         result switch

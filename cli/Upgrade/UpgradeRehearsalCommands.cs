@@ -24,9 +24,14 @@ internal static class UpgradeRehearsalCommands
         );
         var version = command.AddRequired("--version", "vX.Y.Z", "Target version of Kubernetes.");
         var output = command.AddOption(CommonOptions.Output());
+        var dryRun = command.AddOption(CommonOptions.DryRun("Check the version and show which node would rehearse it. Changes nothing."));
         command.SetAction(
             (parsed, cancellationToken) =>
-                new UpgradeRehearseHandler(services).RunAsync(parsed.GetRequiredValue(version), output.Of(parsed), cancellationToken)
+                new UpgradeRehearseHandler(services) { IsDryRun = parsed.GetValue(dryRun) }.RunAsync(
+                    parsed.GetRequiredValue(version),
+                    output.Of(parsed),
+                    cancellationToken
+                )
         );
         return command;
     }

@@ -2,6 +2,7 @@ using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Bootstrap.Kubeadm;
+using Cpctl.Cli.Backup;
 using Cpctl.Cli.Services;
 using Cpctl.Cli.Terminal;
 using Cpctl.KubeClient;
@@ -16,10 +17,21 @@ namespace Cpctl.Cli.Upgrade;
 /// <summary><c>cpctl upgrade rehearse</c> on a control-plane node. If cpctl manages the cluster, the status records the result.</summary>
 internal sealed class UpgradeRehearseHandler(CliServices services)
 {
+    public bool IsDryRun { get; init; }
+
     public async Task<int> RunAsync(string version, OutputFormat format, CancellationToken cancellationToken)
     {
         UpgradePlanHandler.CheckForm(version, etcdVersion: null);
         var report = await ApiErrorTranslator.ExplainAsync(() => RehearseAsync(version, cancellationToken));
+        if (report is null)
+        {
+            var node = DrillDryRun.RequireNode(services, "rehearsal");
+            var kept = ClusterConnection.ThisNode(services.Paths) is null ? "" : ", and record the result in status.upgrade.rehearsal";
+            var output = format == OutputFormat.Table ? services.Console.Out : services.Console.Error;
+            await output.WriteLineAsync($"would rehearse {version} on {node}, on a copy of the cluster's data{kept}");
+            return (int)ExitCode.Done;
+        }
+
         if (format == OutputFormat.Table)
             await services.Console.Out.WriteAsync(RehearsalReportText.Of(report));
         else
@@ -51,7 +63,8 @@ internal sealed class UpgradeRehearseHandler(CliServices services)
             : new RehearsalRequest(services, spec.Version) { Spec = spec, SourcedFiles = files.Files };
     }
 
-    private async Task<RehearsalReport> RehearseAsync(string version, CancellationToken cancellationToken)
+    /// <summary>Returns the rehearsal's report; null in a dry run, which ends after the checks.</summary>
+    private async Task<RehearsalReport?> RehearseAsync(string version, CancellationToken cancellationToken)
     {
         var (error, time) = (services.Console.Error, services.Time);
         if (ClusterConnection.ThisNode(services.Paths) is not { Role: NodeRole.ControlPlane } node)
@@ -59,6 +72,8 @@ internal sealed class UpgradeRehearseHandler(CliServices services)
             // Not a cpctl control-plane node, so assume a kubeadm node. If it is neither, the rehearsal fails with an explanation.
             var image = KubeadmNode.TryRead(services.Paths, services.Host)?.ApiServer?.Image;
             CheckStep(image is null ? null : ImageTag.Of(image), version);
+            if (IsDryRun)
+                return null;
             return await UpgradeRehearsal.RunAsync(new RehearsalRequest(services, version), error.WriteLine, cancellationToken);
         }
 
@@ -72,6 +87,8 @@ internal sealed class UpgradeRehearseHandler(CliServices services)
             await error.WriteLineAsync(warning);
         var begun = RehearsalStatusWriter.Begun(candidate, from, node.Name, time.GetUtcNow());
         var request = await RequestAsync(api, candidate, cancellationToken);
+        if (IsDryRun)
+            return null;
         var report = await UpgradeRehearsal.RunAsync(request, error.WriteLine, cancellationToken);
         try
         {

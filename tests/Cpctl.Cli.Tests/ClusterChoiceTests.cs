@@ -85,6 +85,8 @@ public sealed class ClusterChoiceTests : IDisposable
     [InlineData("rollout undo", "cluster: https://own.invalid:6443 (node cp1)")]
     [InlineData("rollout undo --node cp2", "cluster: SERVER (context usual)")]
     [InlineData("join lb.invalid:6443 --token x --ca-cert-hash y", "cluster: lb.invalid:6443 (to join)")]
+    [InlineData("backup verify /nonexistent.tar --drill --dry-run", "cluster: https://own.invalid:6443 (node cp1)")]
+    [InlineData("backup verify /nonexistent.tar", null)]
     [InlineData("token list", null)]
     [InlineData("reset --help", null)]
     public async Task Write_NamesItsClusterFirstAndOnce_AndAReadDoesNot(string line, string? expected)

@@ -5,6 +5,7 @@ using Cpctl.Cli.Services;
 using Cpctl.Cli.Tests.Documentation;
 using Cpctl.Cli.Tests.Fuzz;
 using Cpctl.Cli.Tests.Release;
+using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Tests;
 using Cpctl.NodeLocal.Tests.Host;
 using Cpctl.Pki.Joining;
@@ -18,20 +19,20 @@ public sealed class DryRunTests : IDisposable
 {
     /// <summary>A read may put its result into a new file, and may run servers for a backup, which it removes again.</summary>
     private const string Reads = """
-        adopt plan, archive list, backup diff, backup inspect, backup keygen, backup list, backup log, backup open, backup verify,
-        certs inspect, certs list, completion, config migrate, config print, config validate, diff, doctor, etcd alarms, etcd inspect,
-        etcd members, etcd status, etcd usage, images list, kubeconfig list, node describe, release verify, render, rollout diff,
-        rollout history, rollout status, status, support, token list, ui, upgrade plan, upgrade rehearse, version
+        adopt plan, archive list, backup diff, backup inspect, backup list, backup log, backup open, certs inspect, certs list,
+        completion, config migrate, config print, config validate, diff, doctor, etcd alarms, etcd inspect, etcd members, etcd status,
+        etcd usage, images list, kubeconfig list, node describe, release verify, render, rollout diff, rollout history, rollout status,
+        status, support, token list, ui, upgrade plan, version
         """;
 
     private const string Writes = """
-        adopt abort, adopt start, apply, archive prune, backup copy, backup create, backup pause, backup prune, backup resume, bootstrap,
-        certs break-glass, certs renew, certs rotate, config init, eject, endpoint move, etcd alarms disarm, etcd defrag, etcd make-room,
-        etcd move-leader, etcd repair, images build-kubelet, images load, images pull, images save, join, kubeconfig revoke,
-        kubeconfig user, node demote, node pool, node promote, node reboot, node remove, node replace, node restart, node userdata,
-        preflight, recover, recover quorum, release build, release publish, release sign, reset, restore, restore objects, rollout pause,
-        rollout resume, rollout retry, rollout undo, token create, token delete, undelete, upgrade approve, upgrade commit,
-        upgrade undo, verify
+        adopt abort, adopt start, apply, archive prune, backup copy, backup create, backup keygen, backup pause, backup prune,
+        backup resume, backup verify, bootstrap, certs break-glass, certs renew, certs rotate, config init, eject, endpoint move,
+        etcd alarms disarm, etcd defrag, etcd make-room, etcd move-leader, etcd repair, images build-kubelet, images load, images pull,
+        images save, join, kubeconfig revoke, kubeconfig user, node demote, node pool, node promote, node reboot, node remove,
+        node replace, node restart, node userdata, preflight, recover, recover quorum, release build, release publish, release sign,
+        reset, restore, restore objects, rollout pause, rollout resume, rollout retry, rollout undo, token create, token delete, undelete,
+        upgrade approve, upgrade commit, upgrade rehearse, upgrade undo, verify
         """;
 
     private readonly TemporaryNode _node = new();
@@ -67,20 +68,58 @@ public sealed class DryRunTests : IDisposable
                 : """{"metadata": {"name": "x"}, "spec": {"controlPlaneEndpoint": "api.invalid:6443"}}""";
             return (200, Encoding.UTF8.GetBytes(answer));
         });
-        var kubeconfig = TemporaryNode.Write(
-            _node.Paths.At("config"),
-            $$"""
-            current-context: x
-            contexts: [{name: x, context: {cluster: c} }]
-            clusters: [{name: c, cluster: {server: "{{api.Address}}"} }]
-            """
-        );
+        var kubeconfig = Kubeconfig(_node.Paths.At("config"), api);
 
         var run = await CommandRun.OfAsync(_node, new FakeHost(), [.. line.Split(' '), "--dry-run", "--kubeconfig", kubeconfig]);
 
         Assert.True(run.ExitCode == 0, run.Error);
         Assert.StartsWith(printed, run.Output, StringComparison.Ordinal);
         Assert.EndsWith($"{written}?dryRun=All", requests.Last(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task UpgradeRehearse_ChecksTheVersion_AndWritesNoStatus()
+    {
+        var requests = new ConcurrentQueue<string>();
+        await using var api = new DamagedApi(request =>
+        {
+            requests.Enqueue(request);
+            return (200, """{"metadata": {"name": "cluster"}, "spec": {"version": "v1.33.4"}}"""u8.ToArray());
+        });
+        new NodeIdentity("cp1", "10.0.0.1", NodeRole.ControlPlane, Guid.Empty, "own.invalid:6443").Save(_node.Paths);
+        Kubeconfig(_node.Paths.AdminKubeconfig, api);
+
+        var run = await CommandRun.OfAsync(_node, new FakeHost(), "upgrade", "rehearse", "--version", "v1.34.3", "--dry-run");
+        var skip = await CommandRun.OfAsync(_node, new FakeHost(), "upgrade", "rehearse", "--version", "v1.35.0", "--dry-run");
+
+        Assert.True(run.ExitCode == 0, run.Error);
+        Assert.StartsWith("would rehearse v1.34.3 on cp1", run.Output, StringComparison.Ordinal);
+        Assert.Equal(3, skip.ExitCode);
+        Assert.DoesNotContain(requests, request => request.Contains("/status", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task BackupDrill_ChecksTheBundle_AndRestoresNothing()
+    {
+        using var release = new ReleaseFixture("c658cfcd");
+        new NodeIdentity("cp1", "10.0.0.1", NodeRole.ControlPlane, Guid.Empty, "own.invalid:6443").Save(_node.Paths);
+
+        var run = await CommandRun.OfAsync(_node, new FakeHost(), "backup", "verify", release.Bundle, "--drill", "--dry-run");
+
+        Assert.True(run.ExitCode == 0, run.Error);
+        Assert.Contains($"would restore {release.Bundle} on cp1", run.Output, StringComparison.Ordinal);
+        Assert.False(Directory.Exists(_node.Paths.DrillDirectory));
+    }
+
+    [Fact]
+    public async Task BackupKeygen_WritesNoFile()
+    {
+        var file = _node.Paths.At("recovery.key");
+
+        var run = await CommandRun.OfAsync(_node, new FakeHost(), "backup", "keygen", "-o", file, "--dry-run");
+
+        Assert.Equal(new CommandRun(0, "", $"A new key would be written to {file}.\n"), run);
+        Assert.False(File.Exists(file));
     }
 
     [Fact]
@@ -96,4 +135,14 @@ public sealed class DryRunTests : IDisposable
         await folder.RunAsync("sign ~/index.json --key ~/key --password-file ~/password --dry-run");
         Assert.False(File.Exists(folder["index.json.minisig"]));
     }
+
+    private static string Kubeconfig(string file, DamagedApi api) =>
+        TemporaryNode.Write(
+            file,
+            $$"""
+            current-context: x
+            contexts: [{name: x, context: {cluster: c} }]
+            clusters: [{name: c, cluster: {server: "{{api.Address}}"} }]
+            """
+        );
 }

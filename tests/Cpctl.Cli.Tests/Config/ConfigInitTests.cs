@@ -57,7 +57,7 @@ public sealed class ConfigInitTests : IDisposable
 
         await RunAsync(
             Config,
-            "--kubernetes",
+            "--version",
             "v1.33.4",
             "--endpoint",
             "api.example.org:6443",
@@ -103,6 +103,7 @@ public sealed class ConfigInitTests : IDisposable
     }
 
     [Theory]
+    [InlineData("--version", "1.34", "spec.version")]
     [InlineData("--kubernetes", "1.34", "spec.version")]
     [InlineData("--endpoint", "a:6443\ndns: null", "spec.controlPlaneEndpoint")]
     [InlineData("--virtual-ip", "10.96.0.1", "spec.virtualIP")]

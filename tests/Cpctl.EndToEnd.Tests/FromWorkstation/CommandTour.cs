@@ -20,7 +20,7 @@ internal static class CommandTour
     [
         new(Local, "version"),
         new(Local, "completion bash", "cpctl"),
-        new(Local, "config init --kubernetes {version} --recovery-key new.key new.yaml"),
+        new(Local, "config init --version {version} --recovery-key new.key new.yaml"),
         new(Local, "config validate -f new.yaml"),
         new(Local, "config print -f cluster.yaml --node-ip {address}", "ControlPlane"),
         new(Local, "config migrate -f new.yaml", "ControlPlane"),
