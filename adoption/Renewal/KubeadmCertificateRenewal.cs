@@ -36,6 +36,9 @@ public sealed class KubeadmCertificateRenewal(NodeServices services, TextWriter 
     /// <summary>Whether other nodes are renewed next. If so, an API server that was down is not awaited: etcd may need them.</summary>
     public bool IsFirstPass { get; init; }
 
+    /// <summary>Whether the first pass has renewed this node, so that only the wait for its API server is left.</summary>
+    public bool IsSecondPass { get; init; }
+
     /// <summary>A file that exists from the first write until the restarts are done, so a rerun finishes interrupted restarts.</summary>
     private string RestartMarker => services.Paths.At("run/cpctl-certificates-renewed");
 
@@ -52,6 +55,12 @@ public sealed class KubeadmCertificateRenewal(NodeServices services, TextWriter 
                 $"this is not root on {nodeName ?? "a control-plane node"} of kubeadm",
                 "Run the command there, or give --cluster-file. In a cluster of cpctl, leave out --kubeadm."
             );
+        }
+
+        if (IsSecondPass)
+        {
+            await ApplyAsync(node, cancellationToken);
+            return;
         }
 
         var plan = KubeadmCertificateRenewalPlan.Of(node, name, services.Time.GetUtcNow());

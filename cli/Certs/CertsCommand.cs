@@ -121,6 +121,7 @@ internal static class CertsCommand
         var dryRun = command.AddOption(CommonOptions.DryRun("Show what would be renewed. Changes nothing."));
         var kubeadm = command.AddFlag("--kubeadm", "Renew the certificates of a kubeadm cluster, also expired ones.");
         var firstPass = command.AddOption(new Option<bool>("--first-pass") { Hidden = true, Description = "Other nodes follow." });
+        var secondPass = command.AddOption(new Option<bool>("--second-pass") { Hidden = true, Description = "Only wait for the API." });
         var noWait = command.AddOption(CommonOptions.NoWait());
         var kubeconfig = command.AddOption(CommonOptions.Kubeconfig());
         command.SetAction(
@@ -133,6 +134,7 @@ internal static class CertsCommand
                         IsDryRun = parsed.GetValue(dryRun),
                         Waits = !parsed.GetValue(noWait),
                         IsFirstPass = parsed.GetValue(firstPass),
+                        IsSecondPass = parsed.GetValue(secondPass),
                     };
                     await renewal.RunAsync(parsed.GetValue(node), parsed.GetValue(name), cancellationToken);
                     return;

@@ -116,10 +116,11 @@ public sealed class DoctorTests(FreshNodes nodes)
         });
 
     [Fact]
-    public Task Renew_ExpiredCertificates_BringsTheNodeBackWithTheSameNamesAndKeys() => nodes.WithNodesAsync(["doctor3"], async added =>
+    public Task Renew_ExpiredCertificates_BringsTheNodeBackWithTheSameNamesAndKeys() => nodes.WithWorkstationAsync(async workstation =>
         {
             const string Identity = "openssl x509 -in /etc/kubernetes/pki/apiserver.crt -noout -subject -pubkey -ext subjectAltName";
-            var node = added[0];
+            var node = await workstation.AddAsync("doctor3", isBare: false, TestContext.Current.CancellationToken);
+            await workstation.WriteAsync([node]);
             await KubeadmCluster.InstallAsync(node, nodes.Toolchain, AllowFaults);
             await node.BashAsync(
                 $$"""
@@ -142,9 +143,9 @@ public sealed class DoctorTests(FreshNodes nodes)
             await FindsAsync(node, "critical kubelet: doctor3: the kubelet does not run");
             Assert.Contains("cpctl certs renew --kubeadm", (await node.CpctlAsync("adopt", "plan")).Output, StringComparison.Ordinal);
 
-            var run = await node.CpctlAsync("certs", "renew", "--kubeadm");
+            var run = await workstation.CpctlAsync("certs", "renew", "--kubeadm", "--cluster-file", "cluster.yaml");
 
-            Assert.True(run.ExitCode == 0, run.Output + run.Error);
+            run.Says(0, "(over ssh)", "doctor3 has renewed", "the API server of doctor3 works");
             await node.BashAsync($"{Identity} | diff /root/identity - && ls /var/backups/cpctl-*/etc/kubernetes/admin.conf");
             await FindsNothingAsync(node, "--ignore", "backup");
 
