@@ -40,6 +40,7 @@ public sealed partial class ContributingTests
     [InlineData("Add a condition or a reason")]
     [InlineData("Add a check")]
     [InlineData("Add a metric")]
+    [InlineData("Add a backup destination")]
     public void ListedFiles_Exist(string section)
     {
         var listed = Listed(section);
