@@ -55,17 +55,7 @@ public sealed class ConfigInitTests : IDisposable
     {
         var recipient = AgeIdentity.Create().Recipient.ToString();
 
-        await RunAsync(
-            Config,
-            "--version",
-            "v1.33.4",
-            "--endpoint",
-            "api.example.org:6443",
-            "--virtual-ip",
-            "10.0.0.10",
-            "-r",
-            recipient
-        );
+        await RunAsync(Config, "--version", "v1.33.4", "--endpoint", "api.example.org:6443", "--virtual-ip", "10.0.0.10", "-r", recipient);
 
         var spec = await ReadAsync();
         Assert.Equal(("v1.33.4", "api.example.org:6443", "10.0.0.10"), (spec.Version, spec.ControlPlaneEndpoint, spec.VirtualIP?.Address));

@@ -116,7 +116,8 @@ public sealed class DoctorTests(FreshNodes nodes)
         });
 
     [Fact]
-    public Task Renew_ExpiredCertificates_BringsTheNodeBackWithTheSameNamesAndKeys() => nodes.WithWorkstationAsync(async workstation =>
+    public Task Renew_ExpiredCertificates_BringsTheNodeBackWithTheSameNamesAndKeys() =>
+        nodes.WithWorkstationAsync(async workstation =>
         {
             const string Identity = "openssl x509 -in /etc/kubernetes/pki/apiserver.crt -noout -subject -pubkey -ext subjectAltName";
             var node = await workstation.AddAsync("doctor3", isBare: false, TestContext.Current.CancellationToken);
