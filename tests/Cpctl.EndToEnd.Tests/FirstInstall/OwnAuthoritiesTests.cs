@@ -27,7 +27,7 @@ public sealed class OwnAuthoritiesTests(FreshNodes nodes)
             await nodes.WriteConfigurationAsync(first, endpoint, file =>
             {
                 if (nodes.Toolchain.Kubernetes.Minor >= WatchTerminationSince)
-                    file["spec"]!["apiServer"] = UpgradeSteps.ShortDrains()["apiServer"]!.DeepClone();
+                    UpgradeSteps.SetShortDrains(file["spec"]!);
             });
             await MakeAsync(first);
             var refused = await first.BashAsync(

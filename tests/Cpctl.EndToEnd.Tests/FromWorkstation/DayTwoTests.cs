@@ -41,9 +41,7 @@ public sealed class DayTwoTests(FreshNodes fresh)
                 ["nginx"] = ImageNames.Pause,
             };
             var reader = new GuideReader(workstation, standIns);
-            await reader.InstallAsync(fresh.Toolchain.Cpctl!.Path, fresh.Toolchain, spec =>
-                spec["apiServer"] = UpgradeSteps.ShortDrains()["apiServer"]!.DeepClone()
-            );
+            await reader.InstallAsync(fresh.Toolchain.Cpctl!.Path, fresh.Toolchain, UpgradeSteps.SetShortDrains);
             await release.TagAsync([cp1, cp2, cp3, w1, cp4]);
 
             await reader.FollowAsync("getting-started.md", "Install a cluster on your machines");

@@ -169,9 +169,7 @@ public sealed class FirstHourTests(FreshNodes fresh)
             spec["version"] = version;
             spec["images"]!.AsObject().Remove("cpctl");
             spec["kubelet"]!.AsObject().Remove("registerWithTaints");
-
-            // By default, each restart of an API server waits a minute for the watches of the old one.
-            spec["apiServer"] = JsonNode.Parse("""{"extraArgs": {"shutdown-watch-termination-grace-period": "2s"}}""");
+            UpgradeSteps.SetShortDrains(spec);
         });
         return reader;
     }

@@ -10,7 +10,7 @@ internal static class QuickRollouts
     public static void Configure(JsonObject file)
     {
         var spec = file["spec"]!;
-        spec["apiServer"] = UpgradeSteps.ShortDrains()["apiServer"]!.DeepClone();
+        UpgradeSteps.SetShortDrains(spec);
         spec["rollout"] = new JsonObject { ["minReadySeconds"] = 1 };
     }
 }

@@ -13,8 +13,16 @@ internal static class UpgradeSteps
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     /// <summary>Returns settings with which an old API server ends its watches at once, and not after a minute.</summary>
-    public static JsonObject ShortDrains() =>
-        new() { ["apiServer"] = JsonNode.Parse("""{"extraArgs": {"shutdown-watch-termination-grace-period": "2s"}}""") };
+    public static JsonObject ShortDrains()
+    {
+        var spec = new JsonObject();
+        SetShortDrains(spec);
+        return spec;
+    }
+
+    /// <summary>Replaces the API server's settings in a spec with those of <see cref="ShortDrains"/>.</summary>
+    public static void SetShortDrains(JsonNode spec) =>
+        spec["apiServer"] = JsonNode.Parse("""{"extraArgs": {"shutdown-watch-termination-grace-period": "2s"}}""");
 
     /// <summary>Runs cpctl on this machine with only the node's kubeconfig, and logs its output.</summary>
     public static async Task<CommandResult> FromWorkstationAsync(this Toolchain toolchain, Node node, string line)
