@@ -41,15 +41,15 @@ internal sealed record FirewallChange(Finding Finding, IReadOnlyList<string[]> C
             rule is { IsForAllPorts: true, Source: not null } && !rule.IsFrom(node) && !pods.Exists(range => rule.IsFrom(range.Written))
         );
         var unless = trusted is null ? null : $"Unless its rules for sources such as {trusted.Source} cover all other nodes";
+        var network = Array.Find(PrivateRanges, range => Range(range)!.Contains(node));
         if (tcp.Length > 0)
-            yield return Change($"{string.Join(", ", tcp)} (TCP)", [firewall.AllowPorts("tcp", tcp, null)], unless);
+            yield return Change($"{string.Join(", ", tcp)} (TCP)", AllowTcp(), unless);
         if (udp.Length > 0)
             yield return Change($"{string.Join(", ", udp)} (UDP)", [firewall.AllowPorts("udp", udp, null)], unless);
 
         // VXLAN has no authentication: whoever reaches its port can send packets as a pod. It is never opened to everybody.
         if (Closed("udp", subject.HasVxlan ? [ComponentPorts.Vxlan] : []) is [var vxlan])
         {
-            var network = Array.Find(PrivateRanges, range => Range(range)!.Contains(node));
             yield return Change(
                 $"{vxlan} (UDP), for the pod network",
                 [firewall.AllowPorts("udp", [vxlan], network ?? "ADDRESS")],
@@ -59,6 +59,16 @@ internal sealed record FirewallChange(Finding Finding, IReadOnlyList<string[]> C
 
         if (pods.SelectMany(firewall.AllowPods).DistinctBy(Text, StringComparer.Ordinal).ToList() is { Count: > 0 } commands)
             yield return Change($"the traffic of pods ({subject.PodSubnet})", commands, condition: null);
+
+        // The addresses of future members are unknown. So etcd is opened to all private ranges, or on a public address to everybody.
+        IEnumerable<string[]> AllowTcp()
+        {
+            var etcd = Array.FindAll(tcp, port => network is not null && port is ComponentPorts.EtcdClients or ComponentPorts.EtcdPeers);
+            if (etcd.Length < tcp.Length)
+                yield return firewall.AllowPorts("tcp", [.. tcp.Except(etcd)], null);
+            foreach (var range in PrivateRanges.Where(one => etcd.Length > 0 && Range(one)!.Written.AddressFamily == node.AddressFamily))
+                yield return firewall.AllowPorts("tcp", etcd, range);
+        }
 
         int[] Closed(string protocol, IEnumerable<int> ports) =>
             [.. ports.Where(port => !firewall.Rules.Any(rule => rule.Covers(protocol, port, node))).Order()];

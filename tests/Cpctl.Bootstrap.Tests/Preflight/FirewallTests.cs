@@ -11,8 +11,9 @@ namespace Cpctl.Bootstrap.Tests.Preflight;
 public sealed class FirewallTests : IDisposable
 {
     private const string Pods = "10.244.0.0/16";
-    private const string All = "2379,2380,6443,10250,10292";
-    private const string AllBut6443 = "2379,2380,10250,10292";
+    private const string Etcd = "2379,2380,";
+    private const string All = $"{Etcd}6443,10250,10292";
+    private const string AllBut6443 = $"{Etcd}10250,10292";
 
     private readonly TemporaryNode _node = new();
     private readonly FakeHost _host = new();
@@ -44,9 +45,19 @@ public sealed class FirewallTests : IDisposable
     public async Task Ufw_Rule_OnlyPortsThatNoRuleDecidesAreOpened(string rule, string? ports)
     {
         EnableUfw(rule);
-        string[] expected = ports is null ? [] : [$"ufw allow proto tcp from any to any port {ports} comment cpctl"];
 
-        Assert.Equal(expected, await FixesAsync(Subject));
+        Assert.Equal(ports is null ? [] : UfwCommands(ports), await FixesAsync(Subject));
+    }
+
+    [Theory]
+    [InlineData("fd00::1", "fc00::/7")]
+    [InlineData("192.0.2.1", "any")]
+    public async Task Ufw_Etcd_IsOpenedToEverybodyOnlyOnAPublicAddress(string address, string source)
+    {
+        EnableUfw("allow tcp 6443,10250,10292 0.0.0.0/0 any 0.0.0.0/0 in");
+        var subject = Subject with { NodeIp = address };
+
+        Assert.Equal([$"ufw allow proto tcp from {source} to any port 2379,2380 comment cpctl"], await FixesAsync(subject));
     }
 
     [Fact]
@@ -107,8 +118,13 @@ public sealed class FirewallTests : IDisposable
     public async Task Firewalld_Zones_OnlyPortsThatNoneDecidesAreOpenedInTheNodesZone(string more, string zone, string? ports)
     {
         StartFirewalld(more.StartsWith('\n') ? more : $"  {more}");
-        var added = string.Join(' ', (ports ?? "").Split(',').Select(port => $"--add-port={port}/tcp"));
-        string[] expected = ports is null ? [] : [$"firewall-cmd --permanent --zone={zone} {added}", "firewall-cmd --reload"];
+        var command = $"firewall-cmd --permanent --zone={zone}";
+        var added = string.Join(' ', WithoutEtcd(ports ?? "").Split(',').Select(port => $"--add-port={port}/tcp"));
+        var etcd =
+            from range in EtcdSources(ports ?? "")
+            let rule = $"--add-rich-rule=rule family=ipv4 source address={range} port"
+            select $"{command} '{rule} port=2379 protocol=tcp accept' '{rule} port=2380 protocol=tcp accept'";
+        string[] expected = ports is null ? [] : [$"{command} {added}", .. etcd, "firewall-cmd --reload"];
 
         Assert.Equal(expected, await FixesAsync(Subject));
     }
@@ -144,11 +160,18 @@ public sealed class FirewallTests : IDisposable
         EnableUfw();
 
         Assert.Contains("swap: turn swap off", await FixesAsync(Subject));
-        Assert.Equal(
-            [$"ufw allow proto tcp from any to any port {All} comment cpctl"],
-            await FixesAsync(Subject with { OnlyCheck = "firewall" })
-        );
+        Assert.Equal(UfwCommands(All), await FixesAsync(Subject with { OnlyCheck = "firewall" }));
     }
+
+    private static string WithoutEtcd(string ports) => ports.Replace(Etcd, "", StringComparison.Ordinal);
+
+    private static string[] EtcdSources(string ports) =>
+        ports.StartsWith(Etcd, StringComparison.Ordinal) ? ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10"] : [];
+
+    private static IEnumerable<string> UfwCommands(string ports) =>
+        EtcdSources(ports)
+            .Select(range => $"ufw allow proto tcp from {range} to any port 2379,2380 comment cpctl")
+            .Prepend($"ufw allow proto tcp from any to any port {WithoutEtcd(ports)} comment cpctl");
 
     private void EnableUfw(params string[] rules)
     {

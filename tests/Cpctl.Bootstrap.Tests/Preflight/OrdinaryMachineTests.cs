@@ -40,7 +40,7 @@ public sealed class OrdinaryMachineTests : IDisposable
     [InlineData("etc/cni/net.d/10-flannel.conflist", "{}", "network-leftovers", "Remove it")]
     [InlineData("etc/systemd/system/k3s.service", "[Unit]", "other-kubernetes", "k3s-uninstall.sh")]
     [InlineData("proc/mounts", "/dev/sda1 / ext4 rw 0 0\n/dev/sda2 /var ext4 rw,nosuid,noexec 0 0\n", "mount-options", "remount,exec /var")]
-    [InlineData("etc/ufw/ufw.conf", "# ufw\nENABLED=yes\n", "firewall", "to any port 2379,2380,6443,10250,10292")]
+    [InlineData("etc/ufw/ufw.conf", "# ufw\nENABLED=yes\n", "firewall", "to any port 6443,10250,10292")]
     public async Task Run_MachineAsItComes_IsFoundWithItsRemedy(string file, string text, string check, string remedy)
     {
         TemporaryNode.Write(_node.Paths.At(file), text);
