@@ -90,10 +90,11 @@ internal sealed class ClusterSpecApplier(
             run.Notes.Add($"No setting or pool is applied while the cluster refuses changes: {string.Join(' ', found.Refusals)}");
 
         // Open firewalls first, because a rollout or a promotion may need further ports.
-        await Fleet.EachAsync(run.Fleet.Working, host => run.Setup.OpenFirewallAsync(host, cancellationToken), cancellationToken);
+        var nodes = run.Fleet.Working.Where(host => host.IsNode);
+        await Fleet.EachAsync(nodes, host => run.Setup.OpenFirewallAsync(host, cancellationToken), cancellationToken);
 
         // Set the proxy before a rollout pulls images. That restarts the container runtime, so change one node at a time.
-        foreach (var node in run.Fleet.Working.Where(host => host.IsNode).ToList())
+        foreach (var node in nodes.ToList())
             await Fleet.EachAsync([node], host => run.Setup.SetProxyAsync(host, cancellationToken), cancellationToken);
         var version = VersionOf(file.Spec, found.Version);
         var undone = found.Trial is { Phase: TrialPhases.Undoing or TrialPhases.Undone } last && last.Version == version ? last : null;

@@ -6,9 +6,7 @@ using Cpctl.Workstation.Ssh;
 
 namespace Cpctl.Workstation.Hosts;
 
-/// <summary>
-/// Runs <c>cpctl preflight --fix</c> on a host and reports its findings. On an existing node, it checks only the firewall.
-/// </summary>
+/// <summary>Runs <c>cpctl preflight --fix</c> on a host and reports its findings.</summary>
 /// <param name="configuration">The configuration of a cluster that may be created on this host; null if the host joins one.</param>
 internal sealed class HostPreflight(RemoteHost host, ClusterFile file, string? configuration)
 {
@@ -21,6 +19,9 @@ internal sealed class HostPreflight(RemoteHost host, ClusterFile file, string? c
     /// </summary>
     public IReadOnlyList<string>? Pending { get; init; }
 
+    /// <summary>The role for which only the firewall is checked; null to run all checks for the role in the file.</summary>
+    public NodeRole? FirewallRole { get; init; }
+
     /// <param name="warn">Receives each warning with its remedy.</param>
     /// <returns>Whether something was fixed, or in a preview would be.</returns>
     /// <exception cref="CpctlException">The host can't become a node.</exception>
@@ -31,10 +32,10 @@ internal sealed class HostPreflight(RemoteHost host, ClusterFile file, string? c
         arguments.AddRange((file.Hosts.Ignore ?? []).Select(check => $"--ignore={check}"));
         arguments.AddRange(
             configuration is not null ? ["--config=-"]
-            : host.Entry.Role == NodeRole.Worker ? ["--worker", "--join"]
+            : (FirewallRole ?? host.Entry.Role) == NodeRole.Worker ? ["--worker", "--join"]
             : ["--join"]
         );
-        if (host.IsNode)
+        if (FirewallRole is not null)
             arguments.Add("--firewall");
 
         // A joining host's preflight lacks the spec, so skip its cgroup driver and swap checks where the spec differs from the defaults.

@@ -1,6 +1,7 @@
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Bootstrap.NodeImages;
+using Cpctl.NodeLocal;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.Workstation.Files;
 using Cpctl.Workstation.Ssh;
@@ -108,17 +109,28 @@ internal sealed class HostSetup(ClusterFile file, HostUploadFiles uploads, bool 
             ? ChangeAsync(host, "proxy", script, cancellationToken)
             : Task.CompletedTask;
 
-    /// <summary>Opens a node's ufw or firewalld for the role and the pod network that the cluster file gives it.</summary>
+    /// <summary>
+    /// The roles for which a host's firewall has to be opened. The operator promotes spares and demotes control-plane nodes without a
+    /// login, so these need both. A new host's preflight covers its role in the file. Pure.
+    /// </summary>
+    public static IEnumerable<NodeRole> FirewallRoles(RemoteHost host, ControlPlaneSizeSpec? size) =>
+        from role in new[] { NodeRole.ControlPlane, NodeRole.Worker }
+        let mayChange = size is not null && (host.Entry.Role == NodeRole.ControlPlane || host.Entry.Pool == size.SparePool)
+        where host.Facts!.Has("firewall") && (role == host.Entry.Role ? host.IsNode : mayChange)
+        select role;
+
+    /// <summary>Opens a host's ufw or firewalld for its <see cref="FirewallRoles"/> and the pod network.</summary>
     public async Task OpenFirewallAsync(RemoteHost host, CancellationToken cancellationToken)
     {
-        if (host.Facts is not { IsNode: true } facts || !facts.Has("firewall"))
-            return;
-        await InstallCpctlAsync(host, cancellationToken);
-        var preflight = new HostPreflight(host, file, configuration: null) { Pending = isDryRun ? [] : null };
-        if (isDryRun && host.Changes.Contains("cpctl", StringComparer.Ordinal))
-            warn(host, "firewall: a real run opens what the cluster needs. A dry run can show that only when the host has this cpctl.");
-        else if (await preflight.RunAsync(warn, cancellationToken))
-            host.Changes.Add("fixes");
+        foreach (var role in FirewallRoles(host, file.Spec.ControlPlane))
+        {
+            await InstallCpctlAsync(host, cancellationToken);
+            var preflight = new HostPreflight(host, file, configuration: null) { Pending = isDryRun ? [] : null, FirewallRole = role };
+            if (isDryRun && host.Changes.Contains("cpctl", StringComparer.Ordinal))
+                warn(host, "firewall: a real run opens what the cluster needs. A dry run can show that only when the host has this cpctl.");
+            else if (await preflight.RunAsync(warn, cancellationToken) && !host.Changes.Contains("fixes", StringComparer.Ordinal))
+                host.Changes.Add("fixes");
+        }
     }
 
     /// <summary>Makes a host that is not a node ready to become one.</summary>
@@ -132,6 +144,7 @@ internal sealed class HostSetup(ClusterFile file, HostUploadFiles uploads, bool 
         await LoadAsync(host, Archives, cancellationToken);
         if (host.Facts!.IsBare && !isDryRun && await new HostPreflight(host, file, configuration).RunAsync(warn, cancellationToken))
             host.Changes.Add("fixes");
+        await OpenFirewallAsync(host, cancellationToken);
         host.Rest("ready");
     }
 

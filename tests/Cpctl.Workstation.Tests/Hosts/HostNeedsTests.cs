@@ -5,6 +5,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.NodeLocal;
 using Cpctl.Workstation.Files;
 using Cpctl.Workstation.Hosts;
+using Cpctl.Workstation.OnNode;
 using Cpctl.Workstation.Ssh;
 
 namespace Cpctl.Workstation.Tests.Hosts;
@@ -98,6 +99,31 @@ public sealed class HostNeedsTests
 
         Assert.Contains("Environment=\"HTTPS_PROXY=http://me:a%%40b@proxy:1\"\n", dropIn, StringComparison.Ordinal);
         Assert.Null(HostProxyResolver.RuntimeChange(host, proxy));
+    }
+
+    [Theory]
+    [InlineData($"firewall=yes\n{Node}", NodeRole.ControlPlane, null, "ControlPlane")]
+    [InlineData($"firewall=yes\n{Node}", NodeRole.ControlPlane, "other", "ControlPlane Worker")]
+    [InlineData($"firewall=yes\n{Node}", NodeRole.Worker, "own", "ControlPlane Worker")]
+    [InlineData($"firewall=yes\n{Node}", NodeRole.Worker, "other", "Worker")]
+    [InlineData("firewall=yes", NodeRole.Worker, "own", "ControlPlane")]
+    [InlineData("firewall=yes", NodeRole.Worker, null, "")]
+    [InlineData(Node, NodeRole.Worker, "own", "")]
+    public void Firewall_IsOpenedForEachRoleThatTheHostCanGet(string facts, NodeRole role, string? sparePool, string expected)
+    {
+        var host = new RemoteHost(new HostEntry("a", role, Pool: "own"), new SilentProgress()) { Facts = Host(facts).Facts };
+        var size = sparePool is null ? null : new ControlPlaneSizeSpec { SparePool = sparePool };
+
+        Assert.Equal(expected, string.Join(' ', HostSetup.FirewallRoles(host, size)));
+    }
+
+    [Fact]
+    public void Address_InternalIPDiffers_TheRemedyNamesTheField()
+    {
+        var node = new NodeInfo("w1", "10.0.0.7", IsControlPlane: false, IsVoter: false, IsHealthy: true) { InternalIp = "10.0.0.7" };
+
+        Assert.Null(node.AddressProblem());
+        Assert.Contains("nodeIP: 10.0.0.8", (node with { InternalIp = "10.0.0.8" }).AddressProblem(), StringComparison.Ordinal);
     }
 
     [Fact]
