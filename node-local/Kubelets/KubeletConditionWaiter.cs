@@ -14,6 +14,9 @@ public sealed class KubeletConditionWaiter(NodeServices services, ICri cri, Poll
 {
     private const int LogLines = 10;
 
+    /// <summary>How long progress names only what is awaited: even a healthy component fails its probes while it starts.</summary>
+    private static readonly TimeSpan StartupGrace = TimeSpan.FromSeconds(30);
+
     /// <inheritdoc cref="Polling.UntilAsync"/>
     public async Task UntilAsync(
         string what,
@@ -24,8 +27,9 @@ public sealed class KubeletConditionWaiter(NodeServices services, ICri cri, Poll
         CancellationToken cancellationToken
     )
     {
-        var started = services.Time.GetUtcNow();
+        var (started, timestamp) = (services.Time.GetUtcNow(), services.Time.GetTimestamp());
         var kubelet = new KubeletCrashLoopDetector(services);
+        string? problem = null;
         try
         {
             await polling.UntilAsync(
@@ -33,9 +37,10 @@ public sealed class KubeletConditionWaiter(NodeServices services, ICri cri, Poll
                 limit,
                 async token =>
                     await check(token) is not { } missing ? null
-                    : await kubelet.ProblemAsync(token) is { } problem ? $"{problem}; {missing}"
+                    : (problem = await kubelet.ProblemAsync(token)) is not null ? $"{problem}; {missing}"
                     : missing,
-                report,
+                missing =>
+                    report(problem is null && services.Time.GetElapsedTime(timestamp) < StartupGrace ? $"waiting for {what}" : missing),
                 remedy,
                 cancellationToken
             );

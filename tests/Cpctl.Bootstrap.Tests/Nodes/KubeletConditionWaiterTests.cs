@@ -47,7 +47,14 @@ public sealed class KubeletConditionWaiterTests : IDisposable
             """,
             error.Why
         );
-        Assert.Equal(["missing", "the kubelet exits again and again; missing"], _said.Distinct());
+        Assert.Equal(["waiting for it", "the kubelet exits again and again; missing"], _said.Distinct());
+    }
+
+    [Fact]
+    public async Task Until_ProbeKeepsFailing_ShowsItsErrorOnlyAfterAUsualStart()
+    {
+        await FailAsync(restartsPerLook: 0);
+        Assert.Equal(["waiting for it", "missing"], _said.Distinct());
     }
 
     [Fact]
