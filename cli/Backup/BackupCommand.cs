@@ -143,6 +143,8 @@ internal static class BackupCommand
         {
             if (parsed.GetValue(at) is not null && !parsed.GetValue(drill))
                 parsed.AddError("--at works only with --drill. `cpctl backup log` verifies the segments without restoring them.");
+            if (parsed.GetValue(dryRun) && !parsed.GetValue(drill))
+                parsed.AddError("--dry-run works only with --drill: without it, nothing is changed.");
         });
         command.SetAction(
             async (parsed, cancellationToken) =>

@@ -1,7 +1,6 @@
 using Cpctl.Api.Contract;
-using Cpctl.Bootstrap.Kubeadm;
 using Cpctl.Cli.Services;
-using Cpctl.NodeLocal;
+using Cpctl.Recovery.Drills;
 using Cpctl.Recovery.Inspection;
 using Cpctl.Recovery.PointsInTime;
 
@@ -12,7 +11,7 @@ internal static class DrillDryRun
 {
     public static async Task<int> RunAsync(CliServices services, BackupSource source, CancellationToken cancellationToken)
     {
-        var (node, output) = (RequireNode(services, "drill"), services.Console.Out);
+        var (node, output) = (BackupDrillCommand.RequireNode(services, "drill").Name, services.Console.Out);
         if (source.At is null)
         {
             var found = await InspectedBackup.ReadAsync(services.Backups, source.Location, source.Identities, cancellationToken);
@@ -34,17 +33,4 @@ internal static class DrillDryRun
         await output.WriteLineAsync($"would restore {source.Location} on {node}, beside the running cluster, {rest}");
         return (int)ExitCode.Done;
     }
-
-    /// <summary>Returns the name of this control-plane node of cpctl or kubeadm, on which a drill or a rehearsal would run.</summary>
-    /// <exception cref="CpctlException">Exit code 2: this machine is not a control-plane node, or the user is not root.</exception>
-    public static string RequireNode(CliServices services, string work) =>
-        services.Host.IsRoot && ClusterConnection.ThisNode(services.Paths) is { Role: NodeRole.ControlPlane } node
-            ? node.Name
-            : KubeadmNode.TryRead(services.Paths, services.Host)?.Name
-                ?? throw new CpctlException(
-                    ExitCode.BadInput,
-                    $"a {work} can't run here",
-                    services.Host.IsRoot ? "this machine is not a control-plane node" : "not running as root",
-                    "Run the command as root on a control-plane node."
-                );
 }

@@ -2,11 +2,11 @@ using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Bootstrap.Kubeadm;
-using Cpctl.Cli.Backup;
 using Cpctl.Cli.Services;
 using Cpctl.Cli.Terminal;
 using Cpctl.KubeClient;
 using Cpctl.NodeLocal;
+using Cpctl.Recovery.Drills;
 using Cpctl.Recovery.Rehearsal;
 using Cpctl.StaticPods.ExtraFiles;
 using Cpctl.StaticPods.Rollouts;
@@ -25,7 +25,7 @@ internal sealed class UpgradeRehearseHandler(CliServices services)
         var report = await ApiErrorTranslator.ExplainAsync(() => RehearseAsync(version, cancellationToken));
         if (report is null)
         {
-            var node = DrillDryRun.RequireNode(services, "rehearsal");
+            var node = BackupDrillCommand.RequireNode(services, "rehearsal").Name;
             var kept = ClusterConnection.ThisNode(services.Paths) is null ? "" : ", and record the result in status.upgrade.rehearsal";
             var output = format == OutputFormat.Table ? services.Console.Out : services.Console.Error;
             await output.WriteLineAsync($"would rehearse {version} on {node}, on a copy of the cluster's data{kept}");

@@ -29,7 +29,7 @@ public sealed class BackupDrillCommand(BackupOpenDependencies access, TextWriter
     public async Task RunAsync(BackupSource source, CancellationToken cancellationToken)
     {
         var kubeadm = KubeadmNode.TryRead(_services.Paths, _services.Host);
-        var node = kubeadm is null ? Node() : (kubeadm.Name, kubeadm.ApiUrl?.IdnHost ?? $"{HostAddresses.Primary}");
+        var node = RequireNode(_services, "drill");
 
         // Get the bundle as a file, whose hash identifies the EtcdBackup that records the result. A point in time has no EtcdBackup.
         using var local = source.At is null ? await LocalBundle.OpenAsync(access, source.Location, cancellationToken) : null;
@@ -59,17 +59,18 @@ public sealed class BackupDrillCommand(BackupOpenDependencies access, TextWriter
         }
     }
 
-    private (string Name, string Ip) Node() =>
-        _services.Host.IsRoot && NodeIdentity.TryLoad(_services.Paths) is { Role: NodeRole.ControlPlane } node
-            ? (node.Name, node.Ip)
-            : throw new CpctlException(
-                ExitCode.BadInput,
-                "a drill can't run here",
-                _services.Host.IsRoot
-                    ? "this machine is not a control-plane node, and a drill needs the kubelet of one"
-                    : "not running as root",
-                "Run the command as root on a control-plane node. Without --drill it works anywhere."
-            );
+    /// <summary>Returns this control-plane node of cpctl or kubeadm, on which a drill or a rehearsal would run.</summary>
+    /// <exception cref="CpctlException">Exit code 2: this machine is not a control-plane node, or the user is not root.</exception>
+    public static (string Name, string Ip) RequireNode(NodeServices services, string work) =>
+        KubeadmNode.TryRead(services.Paths, services.Host) is { } kubeadm
+            ? (kubeadm.Name, kubeadm.ApiUrl?.IdnHost ?? $"{HostAddresses.Primary}")
+        : services.Host.IsRoot && NodeIdentity.TryLoad(services.Paths) is { Role: NodeRole.ControlPlane } node ? (node.Name, node.Ip)
+        : throw new CpctlException(
+            ExitCode.BadInput,
+            $"a {work} can't run here",
+            services.Host.IsRoot ? "this machine is not a control-plane node" : "not running as root",
+            "Run the command as root on a control-plane node."
+        );
 
     private async Task WriteAsync(DrillReport report, bool isOfKubeadm, TimeSpan took)
     {

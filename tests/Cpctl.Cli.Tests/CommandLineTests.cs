@@ -51,6 +51,7 @@ public sealed class CommandLineTests : IDisposable
     [InlineData("restore --dry-run objects b -n shop --yes", "every option after", "cpctl restore objects --help")]
     [InlineData("restore objects b -n shop --authority-pin abc", "sha256:", "cpctl restore objects --help")]
     [InlineData("backup open b --for soon", "soon", "cpctl backup open --help")]
+    [InlineData("backup verify b --dry-run", "--dry-run works only with --drill", "cpctl backup verify --help")]
     [InlineData("restore --abort", "--in-place", "cpctl restore --help")]
     [InlineData("restore b --in-place --node-name cp9", "--in-place", "cpctl restore --help")]
     [InlineData("reset --skip-backup --yes", "--skip-backup works only with --filename", "cpctl reset --help")]
