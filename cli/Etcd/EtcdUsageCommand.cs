@@ -34,7 +34,7 @@ internal static class EtcdUsageCommand
             {
                 var usage = parsed.GetValue(file) is { } backup
                     ? await EtcdUsageReader.OfBackupAsync(services.Backups, backup, parsed.GetValue(identity) ?? [], cancellationToken)
-                    : await EtcdUsageReader.OfClusterAsync(services, cancellationToken);
+                    : await EtcdUsageReader.OfClusterAsync(services, why => services.Console.Error.WriteLine($"{why}"), cancellationToken);
                 services.Console.WriteResult(output.Of(parsed), usage, EtcdUsageFormatter.Write, ResultJson.Default.EtcdUsage);
             }
         );

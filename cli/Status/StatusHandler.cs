@@ -44,7 +44,7 @@ internal sealed class StatusHandler(CliServices services, ClusterTarget kubeconf
         const string remedy = "(run `cpctl etcd usage`; `cpctl etcd make-room` lets you stop the writer)";
         try
         {
-            var usage = await EtcdUsageReader.OfClusterAsync(services, cancellationToken);
+            var usage = await EtcdUsageReader.OfClusterAsync(services, _ => { }, cancellationToken);
             return usage.Top is { } top ? $"{full}; its largest writer is {EtcdUsageFormatter.Of(top)} {remedy}" : $"{full} {remedy}";
         }
         catch (CpctlException e)

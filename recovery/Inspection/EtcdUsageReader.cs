@@ -22,8 +22,9 @@ public static class EtcdUsageReader
     /// <summary>
     /// Measures usage from a member's snapshot, which unlike range requests has old revisions, needs no quorum and costs etcd no memory.
     /// </summary>
+    /// <param name="report">Receives the reason why a large database has to be copied.</param>
     /// <exception cref="CpctlException">This is no control-plane node (exit code 2), its disk is full (3), or etcd is down (4).</exception>
-    public static async Task<EtcdUsage> OfClusterAsync(NodeServices services, CancellationToken cancellationToken)
+    public static async Task<EtcdUsage> OfClusterAsync(NodeServices services, Action<string> report, CancellationToken cancellationToken)
     {
         var node = KubeadmNode.TryRead(services.Paths, services.Host);
         using var etcd = node is null ? NodeEtcdAccess.Open(services) : NodeEtcdAccess.Open(node.EtcdClient, node.EtcdServers);
@@ -37,12 +38,16 @@ public static class EtcdUsageReader
 
         var member = etcd.Pool.At(url);
         var data = node?.EtcdDataDirectory ?? services.Paths.EtcdDataDirectory;
-        var isInPlace = own is not null && status.DbSize >= ConsistentLiveDatabaseSource.SmallestBytes;
-        var usage = isInPlace ? await InPlaceAsync(member, data, cancellationToken) : null;
+        var (usage, whyCopy) =
+            status.DbSize < ConsistentLiveDatabaseSource.SmallestBytes ? (null, null)
+            : own is null ? (null, "this node has no healthy voter")
+            : await InPlaceAsync(member, data, cancellationToken);
         if (usage is null)
         {
             // Default to /var/tmp for the copy, because /tmp is often kept in memory.
             var directory = services.Host.Variable("TMPDIR") is { Length: > 0 } given ? given : services.Paths.At("var/tmp");
+            if (whyCopy is not null)
+                report($"copying the database of {info.Display} to {directory}, because {whyCopy}");
             if (BackupDiskSpaceChecker.Missing([(directory, status.DbSize)], [data], FileSystemSpace.Of) is { } missing)
                 throw NoCopy(missing);
 
@@ -82,22 +87,27 @@ public static class EtcdUsageReader
     private static bool IsOnThisMachine(string? url) =>
         url is not null && IPAddress.TryParse(new Uri(url).IdnHost, out var address) && HostAddresses.All.Contains(address);
 
-    /// <returns>Null if the file is unreadable or the member restarted. The caller then reads a copy, which shows real damage.</returns>
-    private static async Task<EtcdUsage?> InPlaceAsync(EtcdMemberClient member, string data, CancellationToken cancellationToken)
+    /// <returns>The usage, or why the file gave none. The caller then reads a copy, which shows real damage.</returns>
+    private static async Task<(EtcdUsage? Usage, string? WhyCopy)> InPlaceAsync(
+        EtcdMemberClient member,
+        string data,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
             var file = new DataDirectoryValidator(data).Database;
-            return await ConsistentLiveDatabaseSource.ReadAsync(
+            var usage = await ConsistentLiveDatabaseSource.ReadAsync(
                 member,
                 file,
                 database => EtcdUsageCalculator.Read(database, cancellationToken),
                 cancellationToken
             );
+            return (usage, usage is null ? "its snapshot ended early" : null);
         }
         catch (Exception e) when (e is IOException or InvalidDataException or EtcdException)
         {
-            return null;
+            return (null, $"its file can't be read in place: {e.Message}");
         }
     }
 
