@@ -5,15 +5,18 @@ using System.Text;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Cluster.Manifests;
+using Cpctl.Etcd.Tests.Real;
+using Cpctl.NodeLocal.Tests;
 using Cpctl.Workstation.Files;
 using Cpctl.Workstation.Tests.Ssh;
 
 namespace Cpctl.Workstation.Tests.Files;
 
-/// <summary>URLs and charts in a cluster file, with a web server on loopback and a script in place of helm.</summary>
+/// <summary>URLs and charts in a cluster file, with a web server on loopback, and helm or a script in its place.</summary>
 [Trait("Category", "Unit")]
 public sealed class ManifestSourceTests : IDisposable
 {
+    private const string HelmVersion = "v4.2.0";
     private const string Manifest = "{apiVersion: v1, kind: Namespace, metadata: {name: a}}";
 
     /// <summary>Notes its arguments, and prints a generated password and the values.</summary>
@@ -80,6 +83,42 @@ public sealed class ManifestSourceTests : IDisposable
         Assert.StartsWith(ManifestStorage.RenderedMark, marks[0], StringComparison.Ordinal);
         Assert.Equal(marks[0], marks[1]);
         Assert.NotEqual(marks[0], marks[2], StringComparer.Ordinal);
+    }
+
+    [Fact]
+    [Trait("Category", "Long")]
+    public async Task ReadObjectsAsync_RealHelm_RendersCrdsAndValuesWithoutHooks_AndKeepsItsMark()
+    {
+        const string fields = "chart: chart, namespace: edge, values: values.yaml";
+        var programs = Path.Combine(EtcdRelease.Cache, "helm", HelmVersion);
+        await EtcdRelease.RunScriptAsync("fetch-release.sh", "helm", HelmVersion, programs);
+        File.CreateSymbolicLink(At("helm"), Path.Combine(programs, "helm"));
+        Write("values.yaml", "mode: 'yes'");
+        Write("chart/Chart.yaml", "apiVersion: v2\nname: a\nversion: 1.2.3");
+        Write("chart/crds/a.yaml", "---\napiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata: {name: as.b.org}");
+        Write("chart/templates/empty.yaml", "# Only a comment.");
+        Write("chart/templates/hook.yaml", "apiVersion: v1\nkind: Pod\nmetadata: {name: a, annotations: {helm.sh/hook: pre-delete}}");
+        Write(
+            "chart/templates/secret.yaml",
+            """
+            apiVersion: v1
+            kind: Secret
+            metadata: {name: a}
+            stringData:
+              password: p{{ randAlphaNum 20 }}
+              given: {{ .Release.Name }} {{ .Release.Namespace }} {{ .Capabilities.KubeVersion }} {{ .Values.mode }}
+            """
+        );
+
+        var (text, again) = (await ReadAsync(fields), await ReadAsync(fields));
+
+        var objects = ManifestParser.Read("net", text);
+        Assert.Equal(["CustomResourceDefinition", "Secret"], objects.Select(obj => (string)obj["kind"]!));
+        Assert.Equal("net edge v1.33.4 yes", (string?)objects[1]["stringData"]!["given"]);
+        Assert.NotEqual(text, again, StringComparer.Ordinal);
+        Assert.Equal(text.Split('\n')[0], again.Split('\n')[0]);
+
+        void Write(string name, string content) => TemporaryNode.Write(At(name), content);
     }
 
     [Fact]
