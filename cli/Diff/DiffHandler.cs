@@ -63,9 +63,9 @@ internal sealed class DiffHandler(CliServices services, ClusterTarget kubeconfig
         {
             { Possible: false } => "refused: the operator would not apply this configuration",
             { Changes.Count: 0, IfReplaced: null } => "no changes",
-            { Changes.Count: 0 } => "possible: the cluster has every setting of the file",
-            { Restarts.Count: 0 } => "possible: nothing restarts in the control plane",
-            _ => $"possible: {string.Join(", ", preview.Restarts)} restart{(preview.Restarts.Count == 1 ? "s" : "")} "
+            { Changes.Count: 0 } => "the cluster has every setting of the file",
+            { Restarts.Count: 0 } => "can be applied: nothing restarts in the control plane",
+            _ => $"can be applied: {string.Join(", ", preview.Restarts)} restart{(preview.Restarts.Count == 1 ? "s" : "")} "
                 + $"on {string.Join(", ", preview.Nodes)}, one node after the other",
         };
 

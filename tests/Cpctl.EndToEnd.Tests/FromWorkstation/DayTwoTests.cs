@@ -59,7 +59,7 @@ public sealed class DayTwoTests(FreshNodes fresh)
     {
         var printed = await reader.FollowAsync(Page, "Change a setting");
 
-        Assert.Contains("possible: kube-controller-manager restarts on", printed, StringComparison.Ordinal);
+        Assert.Contains("can be applied: kube-controller-manager restarts on", printed, StringComparison.Ordinal);
         foreach (var node in nodes)
         {
             var process = await node.BashAsync("pgrep -a kube-controller");
