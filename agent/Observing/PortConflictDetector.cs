@@ -1,6 +1,7 @@
 using Cpctl.Agent.Planning;
 using Cpctl.KubeClient.Runtime;
 using Cpctl.NodeLocal;
+using Cpctl.NodeLocal.Links;
 
 namespace Cpctl.Agent.Observing;
 

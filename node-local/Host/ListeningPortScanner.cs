@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Net;
+using Cpctl.NodeLocal.Links;
 
 namespace Cpctl.NodeLocal.Host;
 

@@ -17,7 +17,6 @@ public sealed record KernelRoute(IPNetwork Destination, IPAddress Gateway, int L
     private const ushort NewRoute = 24;
     private const ushort DeleteRoute = 25;
     private const ushort GetRoutes = 26;
-    private const int Dump = 0x300;
     private const int NoSuchRoute = 3;
 
     // The values and offsets of struct rtmsg, and its attribute types (RTA_*).

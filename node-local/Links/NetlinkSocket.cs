@@ -38,9 +38,9 @@ internal static partial class NetlinkSocket
 
     /// <summary>Returns all replies to a message, including the last one.</summary>
     /// <exception cref="IOException">The netlink socket failed.</exception>
-    internal static List<byte[]> Exchange(byte[] message)
+    internal static List<byte[]> Exchange(byte[] message, int protocol = Route)
     {
-        var descriptor = Socket(Netlink, RawAndCloseOnExec, Route);
+        var descriptor = Socket(Netlink, RawAndCloseOnExec, protocol);
         if (descriptor < 0)
             throw LastError("socket");
 

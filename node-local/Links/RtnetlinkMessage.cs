@@ -8,6 +8,7 @@ internal static class RtnetlinkMessage
 {
     public const int HeaderLength = 16;
     public const ushort Replace = 0x100;
+    public const ushort Dump = 0x300;
     public const ushort Create = 0x400;
 
     private const ushort NewAddress = 20;

@@ -4,6 +4,7 @@ using System.Net.Sockets;
 using System.Text;
 using Cpctl.Fuzzing;
 using Cpctl.NodeLocal.Host;
+using Cpctl.NodeLocal.Links;
 
 namespace Cpctl.NodeLocal.Tests.Host;
 
@@ -30,6 +31,22 @@ public sealed class ListeningPortScannerTests
         var port = ((IPEndPoint)listener.LocalEndpoint).Port;
         var found = ListeningPortScanner.Read("/proc").Single(entry => entry.Port == port);
         Assert.Contains(Environment.ProcessId.ToString(CultureInfo.InvariantCulture), found.Owner, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("127.0.0.1", "tcp")]
+    [InlineData("127.0.0.2", "tcp")]
+    [InlineData("::1", "tcp6")]
+    public void Read_ByNetlink_EqualsTheKernelsTable(string address, string table)
+    {
+        using var listener = new TcpListener(IPAddress.Parse(address), 0);
+        listener.Start();
+        var endpoint = (IPEndPoint)listener.LocalEndpoint;
+
+        var listed = TcpListeners.Parse(File.ReadLines($"/proc/net/{table}")).First(socket => socket.Port == endpoint.Port);
+
+        Assert.Contains(listed, TcpListeners.Read("/proc"));
+        Assert.Contains(endpoint, ListeningPortScanner.Of("/proc", Environment.ProcessId));
     }
 
     [Theory]
