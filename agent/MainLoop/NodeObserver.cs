@@ -75,7 +75,8 @@ internal sealed class NodeObserver(
             cancellationToken
         );
         var member = ObserveEtcdAsync(node, hints, cancellationToken);
-        var answers = AskAllAsync(node, hints, cancellationToken);
+        node = node with { MissingImages = await MissingImagesAsync(node, cancellationToken) };
+        var answers = AskAllAsync(node, member, hints, cancellationToken);
         var plugins = parts.KmsPlugins.ObserveAsync(target.KnownKmsEndpoints, target.Kms, cancellationToken);
         node = node with
         {
@@ -84,7 +85,6 @@ internal sealed class NodeObserver(
             Health = await answers,
             KmsPlugins = await plugins,
             Ends = await _ends.ObserveAsync([.. target.Pods.Where(node.IsWritten)], runs, cancellationToken),
-            MissingImages = await MissingImagesAsync(node, cancellationToken),
             ImageMissingForRestart = await _images.MissingForRestartAsync(node, cancellationToken),
         };
         node = await _ports.ObserveAsync(node, cancellationToken);
@@ -128,13 +128,16 @@ internal sealed class NodeObserver(
 
     private async Task<IReadOnlyDictionary<string, PodHealth>> AskAllAsync(
         NodeObservation node,
+        Task<ObservedEtcdMember> member,
         EtcdObserverInputs hints,
         CancellationToken cancellationToken
     )
     {
-        // Skip the health probes early in a first install. A starting API server blocks them for seconds, which would delay the switch
-        // from the temporary etcd to the node's permanent member.
-        if (node.IsFirstInstall && (hints.Published is null || !File.Exists(parts.Paths.MembershipFile)))
+        // A starting API server blocks health probes for seconds. Skip them while that would delay the switch from the temporary etcd to
+        // the node's permanent member, or the start of a new node's other components.
+        var isEarly = node.IsFirstInstall && (hints.Published is null || !File.Exists(parts.Paths.MembershipFile));
+        var mayStart = node is { LastGood: null, IsPrepared: true, MissingImages.Count: 0 };
+        if (isEarly || (mayStart && ComponentStartSteps.Next(node with { Etcd = await member }) is not null))
             return new Dictionary<string, PodHealth>(StringComparer.Ordinal);
 
         var asked = node

@@ -136,7 +136,7 @@ internal abstract record ApplyStep
         public override string Text => $"redirect port 6443 to {Slot}";
     }
 
-    /// <summary>Connects the API server to another node's etcd while the local member is being replaced or is a learner.</summary>
+    /// <summary>Connects the API server to another node's etcd while the local member is being replaced.</summary>
     public sealed record OpenFailover(IReadOnlyList<string> Backends) : ApplyStep
     {
         public override string Text => "connect the API server to another node's etcd";

@@ -18,7 +18,7 @@ internal static class ComponentStartSteps
                 return new ApplyStep.WriteManifest(pod);
         }
 
-        return EtcdFailoverSteps.OpenForLearner(node);
+        return null;
     }
 
     private static bool IsMissing(NodeObservation node, DesiredStaticPod pod) =>
@@ -31,7 +31,6 @@ internal static class ComponentStartSteps
 
             // Start the API server only when an etcd can answer it. Otherwise it exits, and the kubelet backs off.
             ComponentNames.ApiServer => node.IsFirstInstall
-                || node is { LastGood: null, Failover: EtcdFailoverState.Open, Etcd.Refusal: EtcdStartRefusal.None }
                 || node.Etcd is { State: EtcdMemberListState.Voter or EtcdMemberListState.Unknown, Health.IsHealthy: true },
 
             // A running agent is not started here: it is replaced side by side (see AgentUpgradeSteps).

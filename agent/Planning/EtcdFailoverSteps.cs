@@ -15,18 +15,6 @@ internal static class EtcdFailoverSteps
             ? new ApplyStep.OpenFailover(node.Etcd.Backends)
             : null;
 
-    /// <summary>
-    /// Connects a joining node's API server to another node's etcd, so that it can start while the local member is still a learner. It gets
-    /// clients on port 6443 only once that member is a voter. A cluster's first node uses the temporary bootstrap etcd instead.
-    /// </summary>
-    public static ApplyStep? OpenForLearner(NodeObservation node) =>
-        node is { LastGood: null, HasBootstrapData: false, Failover: EtcdFailoverState.Closed or EtcdFailoverState.Left }
-        && node.Etcd is { State: EtcdMemberListState.Learner, Backends.Count: > 0 }
-        && node.HasLiveRunOf(ComponentNames.Etcd)
-        && EtcdDowngradeCheck.Problem(node) is null
-            ? new ApplyStep.OpenFailover(node.Etcd.Backends)
-            : null;
-
     /// <returns>The step that ends the redirect to another etcd; null if there is none, or a first install still needs it.</returns>
     public static ApplyStep? Close(NodeObservation node) =>
         node.Failover switch

@@ -77,14 +77,12 @@ public sealed class FirstRevisionSimulationTests : IDisposable
     }
 
     [Fact]
-    public async Task FirstRevision_AfterJoin_StartsTheApiServerBesideTheLearnerAndServesOnceItHasAVote()
+    public async Task FirstRevision_AfterJoin_StartsTheApiServerOnceItsMemberVotes()
     {
         _node.AfterJoin();
 
         await _node.UntilAsync(() => _node.Node.Running("kube-apiserver-r1") is not null);
-        Assert.Equal(EtcdMemberListState.Learner, _node.Node.Etcd.Listed);
-        Assert.Equal(EtcdFailoverState.Open, _node.Node.Failover.State);
-        await _node.UntilAsync(() => _node.Node.Slots.Current is not null);
+
         Assert.Equal(EtcdMemberListState.Voter, _node.Node.Etcd.Listed);
         Assert.Equal(EtcdFailoverState.Closed, _node.Node.Failover.State);
         await _node.ConvergeAsync();

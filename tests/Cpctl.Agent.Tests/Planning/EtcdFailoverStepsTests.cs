@@ -62,29 +62,20 @@ public sealed class EtcdFailoverStepsTests
         );
 
     [Fact]
-    public void Next_JoiningNodesLearnerRuns_TheApiServerStartsOnAnotherMemberAndGetsNoTraffic()
+    public void Next_JoiningNodesLearnerRuns_TheApiServerStartsOnceItVotes()
     {
         var joining = Joining(ComponentNames.Agent, ComponentNames.Etcd);
-        Assert.Equal(Others, Assert.IsType<ApplyStep.OpenFailover>(ApplyStepPlanner.Next(joining)).Backends);
+        Assert.IsType<ApplyStep.Wait>(ApplyStepPlanner.Next(joining));
 
-        var start = Assert.IsType<ApplyStep.WriteManifest>(ApplyStepPlanner.Next(joining with { Failover = EtcdFailoverState.Open }));
-        Assert.Equal(ComponentNames.ApiServer, start.Pod.Component);
-
-        var started = Joining(ComponentNames.Agent, ComponentNames.Etcd, ComponentNames.ApiServer) with
-        {
-            Failover = EtcdFailoverState.Open,
-        };
-        Assert.IsType<ApplyStep.Wait>(ApplyStepPlanner.Next(started));
-        Assert.IsType<ApplyStep.CloseFailover>(
-            ApplyStepPlanner.Next(started with { Etcd = started.Etcd with { State = EtcdMemberListState.Voter } })
-        );
+        var promoted = joining with { Etcd = joining.Etcd with { State = EtcdMemberListState.Voter } };
+        Assert.Equal(ComponentNames.ApiServer, Assert.IsType<ApplyStep.WriteManifest>(ApplyStepPlanner.Next(promoted)).Pod.Component);
     }
 
     /// <summary>They would end again and again, because port 6443 leads nowhere yet.</summary>
     [Theory]
     [InlineData(nameof(EtcdMemberListState.Learner), nameof(EtcdFailoverState.Left))]
     [InlineData(nameof(EtcdMemberListState.Unknown), nameof(EtcdFailoverState.Closed))]
-    public void Next_JoiningNodeHasLostItsRelay_StartsNoClientOfTheApiServer(string standing, string failover)
+    public void Next_JoiningNodeHasNoVoter_StartsNoClientOfTheApiServer(string standing, string failover)
     {
         var node = Joining(ComponentNames.Agent, ComponentNames.Etcd, ComponentNames.ApiServer);
 
@@ -107,15 +98,6 @@ public sealed class EtcdFailoverStepsTests
         var damaged = node.Etcd with { Refusal = EtcdStartRefusal.DamagedData, Health = PodHealth.Bad("it has ended") };
 
         Assert.Equal(new ApplyStep.RemoveManifest("etcd-r2"), ApplyStepPlanner.Next(node with { Etcd = damaged }));
-    }
-
-    [Fact]
-    public void Next_LearnerOfTheFirstNodeOrOfARepair_IsNotLedToOthers()
-    {
-        var joining = Joining(ComponentNames.Agent, ComponentNames.Etcd);
-
-        Assert.IsNotType<ApplyStep.OpenFailover>(ApplyStepPlanner.Next(joining with { HasBootstrapData = true }));
-        Assert.IsNotType<ApplyStep.OpenFailover>(ApplyStepPlanner.Next(joining with { LastGood = 1 }));
     }
 
     [Fact]
