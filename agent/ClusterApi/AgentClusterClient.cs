@@ -45,12 +45,15 @@ internal sealed class AgentClusterClient : IAgentApi
             time,
             logger
         );
-        _nodes.Subscribe(_ => wakeup.Set());
-        _controlPlanes.Subscribe(change =>
+        _nodes.Subscribe(change => WakeIfChanged(change, MainLoopInputs.Of));
+        _controlPlanes.Subscribe(change => WakeIfChanged(change, MainLoopInputs.Of));
+
+        void WakeIfChanged<T>(InformerChange<T> change, Func<T, string> inputs)
+            where T : class, IKubeObject
         {
-            if (!StatusHeartbeatPolicy.IsOnlyRenewal(change))
+            if (change is not { Type: WatchEventType.Modified, Previous: { } before } || inputs(before) != inputs(change.Object))
                 wakeup.Set();
-        });
+        }
     }
 
     public ControlPlaneNode? Node => _nodes.Get(null, _node);

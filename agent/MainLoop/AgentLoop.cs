@@ -4,7 +4,6 @@ using Cpctl.Agent.Etcd;
 using Cpctl.Agent.Logging;
 using Cpctl.Agent.Planning;
 using Cpctl.Agent.State;
-using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Etcd.Membership;
 using Cpctl.KubeClient.Runtime;
@@ -30,17 +29,6 @@ internal sealed class AgentLoop(
     ILogger logger
 )
 {
-    /// <summary>
-    /// The main loop's poll interval while it waits for a step to take effect. Polling faster is useless, because the kubelet is slower.
-    /// </summary>
-    private static readonly TimeSpan BusyPollInterval = TimeSpan.FromMilliseconds(200);
-
-    /// <summary>The poll interval while a node is degraded, lacks images or capacity for its pods, or waits for a drain.</summary>
-    private static readonly TimeSpan DegradedPollInterval = TimeSpan.FromSeconds(1);
-
-    /// <summary>The poll interval while there is nothing to do.</summary>
-    private static readonly TimeSpan IdlePollInterval = TimeSpan.FromSeconds(5);
-
     private static readonly TimeSpan FirstRetry = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan LastRetry = TimeSpan.FromSeconds(10);
 
@@ -162,16 +150,7 @@ internal sealed class AgentLoop(
         _failures = 0;
         _clock.Succeeded();
 
-        // Poll slowly while an old API server drains: that takes a minute, and each poll sends requests to the API server and etcd.
-        var drains = step is ApplyStep.Wait { Key: WaitTimerKeys.Others, Component: ComponentNames.ApiServer };
-        var isSlow = drains || node.IsCommitted || node.MissingImages.Count > 0 || node.Room is not null;
-        var pause = outcome switch
-        {
-            StepOutcome.Idle => _grants.IsHeldBack ? DegradedPollInterval : IdlePollInterval,
-            StepOutcome.Waiting => isSlow ? DegradedPollInterval : BusyPollInterval,
-            _ => TimeSpan.Zero,
-        };
-        return (outcome, pause);
+        return (outcome, PollIntervals.After(step, outcome, node, _grants.IsHeldBack));
     }
 
     private async Task<StepOutcome> ExecuteAsync(ApplyStep step, NodeObservation node, CancellationToken cancellationToken)
@@ -185,7 +164,7 @@ internal sealed class AgentLoop(
 
         // Keep refreshing the node's status during these steps, because they can wait minutes for the container runtime.
         var isLong = step is ApplyStep.PullImage or ApplyStep.Stop or ApplyStep.Restart { Drains: false };
-        while (isLong && !await EndsWithinAsync(running, IdlePollInterval))
+        while (isLong && !await EndsWithinAsync(running, PollIntervals.Idle))
         {
             try
             {
@@ -336,7 +315,7 @@ internal sealed class AgentLoop(
         {
             // Record when the pull may be retried. The plan waits until RetryAt and tracks the time waited.
             parts.Memory.ImageProblem = problem with { RetryAt = time.GetUtcNow() + (problem.IsRateLimited ? RateLimited : LastRetry) };
-            return BusyPollInterval;
+            return PollIntervals.Busy;
         }
 
         if (_step is ApplyStep.PullImage pull)

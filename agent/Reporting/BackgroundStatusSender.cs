@@ -71,8 +71,10 @@ internal sealed class BackgroundStatusSender(IAgentApi api, FailureTracker failu
     /// <param name="ages">The ages of the facts in the status that were observed earlier than the rest.</param>
     public void Publish(ControlPlaneNodeStatus status, params IReadOnlyList<StatusFieldAge> ages)
     {
+        // The reason why a starting component is not ready changes several times a second, so it waits for the next check.
+        var urgent = status with { Components = [.. status.Components.Where(component => component.Ready)] };
         var before = _latest;
-        var latest = _latest = new ObservedNodeStatus(status, StatusMergePatchBuilder.SignificantFields(status), time.GetTimestamp(), ages);
+        var latest = _latest = new ObservedNodeStatus(status, StatusMergePatchBuilder.SignificantFields(urgent), time.GetTimestamp(), ages);
         if (before?.Fields != latest.Fields)
             _changed.Set();
     }

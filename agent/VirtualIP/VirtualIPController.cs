@@ -176,7 +176,9 @@ public sealed class VirtualIPController(
             : !await server.PollAsync(cancellationToken) ? "its API server is not ready"
             : HasAddress && IsRenewalDue && !address.IsConnected ? "its network interface is down"
             : null;
-        if (obstacle is null && !IsRenewalDue)
+
+        // A node that has never been eligible has nothing to release, and no reason to follow the election.
+        if (obstacle is null ? !IsRenewalDue : _record is null && _problem is null)
             return Interval;
 
         var record = await lease.ReadAsync(cancellationToken);

@@ -52,6 +52,8 @@ public sealed class VirtualIPEligibility(
 
         if (await isReady(IPAddress.Loopback.ToString(), cancellationToken))
             return true;
+        if (!await isListening(cancellationToken))
+            return false;
 
         await foreach (var other in Task.WhenEach(others().Select(address => isReady(address, cancellationToken))))
         {
@@ -59,6 +61,6 @@ public sealed class VirtualIPEligibility(
                 return false;
         }
 
-        return await isListening(cancellationToken);
+        return true;
     }
 }
