@@ -32,6 +32,7 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
     private readonly RolloutDecisionStore _progress;
     private readonly IReadOnlyList<IConditionRule> _rules;
     private readonly OperatorProblemTracker _operatorState;
+    private readonly StatusWriteThrottle _throttle;
 
     public ControlPlaneStatusController(
         IKubernetesClient client,
@@ -53,6 +54,7 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
         _progress = progress;
         _rules = rules;
         _operatorState = operatorState;
+        _throttle = new(time);
         Follow(caches.ControlPlanes);
         Follow(caches.Nodes);
         Follow(caches.RevisionSecrets);
@@ -108,7 +110,11 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
         if (!isNew && !StatusHeartbeatPolicy.IsDue(controlPlane.Status, _operatorState.Node, now))
             return ReconcileResult.After(controlPlane.Status!.RenewedAt!.Value + PollInterval - now);
 
+        if (isNew && _throttle.DelayOf(patch) is { } delay)
+            return ReconcileResult.After(delay);
+
         await WriteAsync(isNew ? patch : [], cancellationToken);
+        _throttle.Written(patch);
         LogTransitions(controlPlane.Status, status);
         return ReconcileResult.After(PollInterval);
     }
