@@ -66,7 +66,10 @@ public sealed class AddOnController : ControlPlaneControllerBase
         _board.Publish(BatchRolloutControllerKind.AddOns, lines);
 
         // Trigger the manifests controller only when the state to apply changes; that controller retries rejected objects itself.
-        var request = string.Join('\n', decisions.Select(decision => $"{decision.Unapplied} {decision.Sets is [{ Set: null }]}"));
+        var objects = decisions.SelectMany(decision => decision.Sets).SelectMany(set => set.Set?.Objects ?? []);
+        var request =
+            string.Join('\n', decisions.Select(decision => $"{decision.Unapplied} {decision.Sets is [{ Set: null }]}"))
+            + BuiltInManifestSets.Hash(string.Concat(objects.Select(one => one.ToJsonString())));
         if (request != _requested)
             _apply();
         _requested = request;

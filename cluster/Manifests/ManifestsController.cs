@@ -58,8 +58,10 @@ public sealed partial class ManifestsController : ControlPlaneControllerBase
                     || BatchRolloutHold.OfSpec(previous)?.Reason != BatchRolloutHold.OfSpec(change.Object)?.Reason
             )
         );
-        Follow(caches.Nodes, BuiltInManifestSets.DependOn);
-        Follow(caches.KubeNodes, BuiltInManifestSets.DependOn);
+
+        // Manifests wait for the first node. Later, AddOnController asks for one if a node's change alters kube-proxy or DNS.
+        Follow(caches.Nodes, change => BuiltInManifestSets.DependOn(change) && (_report is null || _nodes.List().Count == 1));
+        Read(caches.KubeNodes);
         Follow(caches.ConfigMaps, change =>
             ResetBackoffIf(
                 (change.Type == WatchEventType.Deleted && _report is not { KeptSets.Count: 0 })
