@@ -23,6 +23,12 @@ internal sealed class MembershipRound(
     /// <summary>Short timeouts, which bound how long a powered-off node delays a round.</summary>
     internal static readonly EtcdTimeouts Timeouts = new() { Connect = TimeSpan.FromSeconds(1), Read = TimeSpan.FromSeconds(2) };
 
+    /// <summary>
+    /// How long after a promotion no learner is added. etcd refuses one until all voters have been connected for five seconds, and each
+    /// attempt makes every member hash its database.
+    /// </summary>
+    private static readonly TimeSpan AfterPromotion = TimeSpan.FromSeconds(4.5);
+
     private readonly ClusterObserver _observer = new(pool);
     private readonly ClusterEpochProbe _epochProbe = new(pool, time);
     private readonly MembershipExecutor _executor = new(pool, time);
@@ -31,6 +37,7 @@ internal sealed class MembershipRound(
     private readonly MemberStateTracker _history = new(time);
     private readonly MembershipReporter _reporter = new(client, events, time, logger);
     private readonly GateClient _gate = new(new EtcdGateStore(pool), time);
+    private long? _promotedAt;
 
     internal async Task<MembershipReconcileResult> RunAsync(
         ControlPlane? controlPlane,
@@ -79,6 +86,10 @@ internal sealed class MembershipRound(
         var step = MembershipPlanner.Next(view, requests, clock, limits);
         if (step is MembershipStep.AddLearner)
         {
+            await _reporter.StatusAsync(view, step, controlPlane, nodes, cancellationToken);
+            if (_promotedAt is { } promoted && time.GetElapsedTime(promoted) < AfterPromotion)
+                return MembershipReconcileResult.Pending;
+
             // Compare the members' data, then observe them again: the comparison can take minutes, and a member may go down meanwhile.
             var differing = await DifferingAsync(view, cancellationToken) is { Count: > 0 } found ? found : view.Differing;
             view = (await _observer.ObserveAsync(view.ClientUrls, cancellationToken)) with
@@ -94,6 +105,11 @@ internal sealed class MembershipRound(
         if (claim is not null && await _gate.AskAsync(claim, view.ClientUrls, facts, cancellationToken) is { IsAllowed: false } refusal)
             step = new MembershipStep.Wait($"the removal of {claim.Node} waits: {refusal.Reason}");
 
+        // A promotion does not wait for a write of the status: the next round follows at once, and reports the new voter.
+        var isPromotion = step is MembershipStep.Promote;
+        if (isPromotion && await DoAsync(view, step, claim, controlPlane, cancellationToken) == MembershipReconcileResult.Changed)
+            return MembershipReconcileResult.Changed;
+
         await _reporter.StatusAsync(view, step, controlPlane, nodes, cancellationToken);
         switch (step)
         {
@@ -104,7 +120,7 @@ internal sealed class MembershipRound(
                 _reporter.Waiting(wait.Reason);
                 return MembershipReconcileResult.Pending;
             default:
-                return await DoAsync(view, step, claim, controlPlane, cancellationToken);
+                return isPromotion ? MembershipReconcileResult.Pending : await DoAsync(view, step, claim, controlPlane, cancellationToken);
         }
     }
 
@@ -167,6 +183,8 @@ internal sealed class MembershipRound(
             return MembershipReconcileResult.Pending;
         }
 
+        if (step is MembershipStep.Promote)
+            _promotedAt = time.GetTimestamp();
         if (step is MembershipStep.RemoveStaleLearner stale)
             _history.JoinFailed(view.Find(stale.MemberId)!.Info.PeerUrls);
 
