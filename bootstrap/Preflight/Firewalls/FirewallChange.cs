@@ -66,7 +66,10 @@ internal sealed record FirewallChange(Finding Finding, IReadOnlyList<string[]> C
             var etcd = Array.FindAll(tcp, port => network is not null && port is ComponentPorts.EtcdClients or ComponentPorts.EtcdPeers);
             if (etcd.Length < tcp.Length)
                 yield return firewall.AllowPorts("tcp", [.. tcp.Except(etcd)], null);
-            foreach (var range in PrivateRanges.Where(one => etcd.Length > 0 && Range(one)!.Written.AddressFamily == node.AddressFamily))
+
+            // The node's own range comes first: after an interruption, any rule that names the ports passes the check.
+            var ranges = PrivateRanges.Where(one => etcd.Length > 0 && Range(one)!.Written.AddressFamily == node.AddressFamily);
+            foreach (var range in ranges.OrderByDescending(one => one == network))
                 yield return firewall.AllowPorts("tcp", etcd, range);
         }
 
