@@ -33,7 +33,7 @@ public sealed class JoinContext(JoinInput input, NodePaths paths, IHost host, IC
 
     public JoinKeyStagingFolder Staging => new(Paths);
 
-    public Polling Polling => new(Time);
+    public Polling Polling => new(Time, TimeSpan.FromMilliseconds(200));
 
     /// <summary>Pull errors by image name. Set by the kubelet phase.</summary>
     internal IReadOnlyDictionary<string, string> PullFailures { get; set; } = new Dictionary<string, string>();

@@ -47,4 +47,15 @@ public sealed class PreflightCheck : NamedCheck<PreflightInput>
 }
 
 /// <summary>The host, runtime and clock that preflight checks read.</summary>
-internal sealed record PreflightMachine(IHost Host, ICri Cri, TimeProvider Time);
+internal sealed record PreflightMachine(IHost Host, ICri Cri, TimeProvider Time)
+{
+    private readonly Lock _gate = new();
+    private Task<string?>? _kubeletVersion;
+
+    /// <summary>Runs <c>kubelet --version</c> once for all checks, because it takes a tenth of a second.</summary>
+    public Task<string?> KubeletVersionAsync(CancellationToken token)
+    {
+        lock (_gate)
+            return _kubeletVersion ??= KubeletVersionReader.ReadAsync(Host, token);
+    }
+}

@@ -14,10 +14,10 @@ internal sealed class KubeletCrashLoopDetector(NodeServices services)
 
     private const int CrashLoopRestarts = 10;
 
-    /// <summary>The minimum time between observations, because each one runs systemctl.</summary>
-    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
+    /// <summary>The time before and between observations, because each one runs systemctl. Most waits end sooner.</summary>
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(4);
 
-    private long? _observedAt;
+    private long _observedAt = services.Time.GetTimestamp();
     private int _restartsBefore = int.MaxValue;
     private string? _problem;
 
@@ -25,7 +25,7 @@ internal sealed class KubeletCrashLoopDetector(NodeServices services)
     /// <exception cref="CpctlException">Failed (exit code 1): the kubelet crash-loops, and no automatic rollback is pending.</exception>
     public async Task<string?> ProblemAsync(CancellationToken cancellationToken)
     {
-        if (_observedAt is { } at && services.Time.GetElapsedTime(at) < Interval)
+        if (services.Time.GetElapsedTime(_observedAt) < Interval)
             return _problem;
         _observedAt = services.Time.GetTimestamp();
         return _problem =

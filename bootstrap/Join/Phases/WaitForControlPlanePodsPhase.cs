@@ -1,7 +1,9 @@
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Bootstrap.Nodes;
+using Cpctl.KubeClient.Runtime;
 using Cpctl.NodeLocal.Phases;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Cpctl.Bootstrap.Join.Phases;
 
@@ -13,7 +15,7 @@ internal sealed class WaitForControlPlanePodsPhase(JoinContext joining) : IPhase
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(15);
 
     /// <summary>How often etcd's membership is polled. It is only shown as progress, and requires reading the large ControlPlane.</summary>
-    private static readonly TimeSpan MembershipInterval = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan MembershipInterval = TimeSpan.FromSeconds(10);
 
     private (string Text, long At)? _membership;
 
@@ -24,22 +26,35 @@ internal sealed class WaitForControlPlanePodsPhase(JoinContext joining) : IPhase
         // A worker has nothing to wait for: it runs only the kubelet and the agent, and both have already started.
         if (joining.IsWorker)
             return;
-        await joining
-            .Wait(ComponentNames.Agent)
-            .UntilAsync(
-                "the agent to apply the node's revision",
-                Limit,
-                ApiProbe.Tolerant(MissingAsync),
-                progress.Report,
-                "Check `cpctl status`, then run the same command again to continue.",
-                cancellationToken
-            );
+        // Watch instead of polling: the API server is busy with this node's start, and with any other that joins.
+        var own = new InformerOptions { FieldSelector = $"metadata.name={joining.Input.Node.Name}" };
+        var nodes = new Informer<ControlPlaneNode>(joining.Api, ResourceTypes.ControlPlaneNodes, own, joining.Time, NullLogger.Instance);
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        var watching = nodes.RunAsync(ended.Token);
+        try
+        {
+            await joining
+                .Wait(ComponentNames.Agent)
+                .UntilAsync(
+                    "the agent to apply the node's revision",
+                    Limit,
+                    ApiProbe.Tolerant(token => MissingAsync(nodes.IsFailing ? null : nodes.Get(null, joining.Input.Node.Name), token)),
+                    progress.Report,
+                    "Check `cpctl status`, then run the same command again to continue.",
+                    cancellationToken
+                );
+        }
+        finally
+        {
+            await ended.CancelAsync();
+            await watching.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
     }
 
-    private async Task<string?> MissingAsync(CancellationToken cancellationToken)
+    private async Task<string?> MissingAsync(ControlPlaneNode? watched, CancellationToken cancellationToken)
     {
         var missing = FirstRevisionProgressDescriber.Missing(
-            await joining.Api.TryGetAsync(ResourceTypes.ControlPlaneNodes, null, joining.Input.Node.Name, cancellationToken)
+            watched ?? await joining.Api.TryGetAsync(ResourceTypes.ControlPlaneNodes, null, joining.Input.Node.Name, cancellationToken)
         );
         if (missing is null)
             return null;

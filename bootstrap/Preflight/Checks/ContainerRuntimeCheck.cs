@@ -41,7 +41,7 @@ internal static class ContainerRuntimeCheck
             // Skip the slow `kubelet --version` if the cluster's version supports containerd 1: the kubelet can't be newer than that.
             var isOlder =
                 ReleaseVersion.TryParse(subject.KubernetesVersion)?.Minor < SupportedReleases.NeedsContainerd2SinceKubernetesMinor;
-            return version.IsContainerd1 && !isOlder && await KubeletVersionReader.ReadAsync(machine.Host, token) is { } kubelet
+            return version.IsContainerd1 && !isOlder && await machine.KubeletVersionAsync(token) is { } kubelet
                 ? TooOld(version.RuntimeVersion, kubelet)
                 : [];
         }

@@ -23,7 +23,7 @@ internal static class KubeletCheck
                 ),
             ];
         }
-        var installed = await KubeletVersionReader.ReadAsync(machine.Host, token);
+        var installed = await machine.KubeletVersionAsync(token);
         if (installed is null)
             return [Finding.Error($"{kubelet} --version does not print a version", "Install a kubelet that is built for this machine.")];
         return
