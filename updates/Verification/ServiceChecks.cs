@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Cpctl.Api.Contract.Checks;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.KubeClient;
@@ -22,19 +23,16 @@ internal sealed class ServiceChecks(IKubernetesClient api, TestPodNetworkProber 
     /// <summary>How long a new Service may take to work on every node. On busy nodes, kube-proxy needs over ten seconds.</summary>
     private static readonly TimeSpan NewLimit = TimeSpan.FromSeconds(30);
 
+    private readonly ConcurrentDictionary<NodeTestPod, Task<Finding?[]>> _probed = [];
+
     /// <summary>Tests exec by running a probe in every pod against that pod's own address.</summary>
     public Task<CheckFindings> ExecAsync(CancellationToken cancellationToken) =>
-        TryAsync(AddressOf, ExistingLimit, (pod, result) => NetworkProbeFindings.OfPeer(pod.Node, pod, result), cancellationToken);
+        pods.CheckAsync(async pod => (await ProbePodsAsync(pod, cancellationToken))[..1].OfType<Finding>());
 
     public async Task<CheckFindings> PodNetworkAsync(CancellationToken cancellationToken) =>
         pods.Count == 1
             ? CheckFindings.Skipped("only one node runs a test pod")
-            : await pods.CheckAsync(async pod =>
-            {
-                var peers = pods.PeersOf(pod);
-                var results = await probes.TryAsync(pod, NewLimit, [.. peers.Select(AddressOf)], cancellationToken);
-                return peers.Zip(results, (peer, result) => NetworkProbeFindings.OfPeer(pod.Node, peer, result)).OfType<Finding>();
-            });
+            : await pods.CheckAsync(async pod => (await ProbePodsAsync(pod, cancellationToken))[1..].OfType<Finding>());
 
     /// <summary>
     /// Creates a Service and checks that the test pod on every node reaches it. Skipped if the cluster has no Service network.
@@ -91,6 +89,14 @@ internal sealed class ServiceChecks(IKubernetesClient api, TestPodNetworkProber 
         );
         return silent.Problems.Count < pods.Count;
     }
+
+    /// <summary>Lets a pod probe itself and then its peers. Two checks share the result, because an exec is costly for the node.</summary>
+    private Task<Finding?[]> ProbePodsAsync(NodeTestPod from, CancellationToken cancellationToken) => _probed.GetOrAdd(from, async pod =>
+        {
+            NodeTestPod[] targets = [pod, .. pods.PeersOf(pod)];
+            var results = await probes.TryAsync(pod, NewLimit, [.. targets.Select(AddressOf)], cancellationToken);
+            return [.. targets.Zip(results, (peer, result) => NetworkProbeFindings.OfPeer(pod.Node, peer, result))];
+        });
 
     /// <summary>Runs one network probe in every test pod, and judges the results.</summary>
     private Task<CheckFindings> TryAsync(

@@ -40,7 +40,7 @@ internal sealed class TestManifests(string run)
     /// <summary>A pod for which the scheduler finds a node.</summary>
     public VerificationObject ScheduledPod(string name, string image) => Ending(name, PodSpec(image, OnControlPlane()));
 
-    /// <summary>A Deployment of one pod, which has the label <paramref name="label"/>.</summary>
+    /// <summary>A Deployment of one pod, which has the label <paramref name="label"/>. It need not run, so no scheduler takes it.</summary>
     public VerificationObject Deployment(string label, string image) =>
         TestResourceTypes.New(
             TestResourceTypes.Deployments,
@@ -53,7 +53,7 @@ internal sealed class TestManifests(string run)
                 ["template"] = new JsonObject
                 {
                     ["metadata"] = new JsonObject { ["labels"] = new JsonObject { ["app"] = label } },
-                    ["spec"] = PodSpec(image, OnControlPlane()),
+                    ["spec"] = PodSpec(image, [], scheduler: "none"),
                 },
             }
         );
@@ -93,9 +93,10 @@ internal sealed class TestManifests(string run)
             }
         );
 
-    private JsonObject PodSpec(string image, JsonArray tolerations) =>
+    private JsonObject PodSpec(string image, JsonArray tolerations, string scheduler = "default-scheduler") =>
         new()
         {
+            ["schedulerName"] = scheduler,
             ["serviceAccountName"] = Name,
             ["automountServiceAccountToken"] = false,
             ["enableServiceLinks"] = false,

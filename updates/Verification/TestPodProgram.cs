@@ -24,13 +24,16 @@ public static class TestPodProgram
     /// <summary>The payload that tests the MTU. It fills three jumbo frames, but fits a socket's buffer, so sending never blocks.</summary>
     internal static readonly string Filler = new('x', 27_000);
 
-    private static readonly TimeSpan Again = TimeSpan.FromMilliseconds(100);
+    internal static readonly TimeSpan Again = TimeSpan.FromMilliseconds(100);
 
     /// <summary>
     /// The timeout of one connection attempt. It is short because the kernel routes a connection at its first packet, so an attempt that
     /// began before a new Service's rules existed never gets an answer.
     /// </summary>
     private static readonly TimeSpan OneTry = TimeSpan.FromSeconds(1);
+
+    /// <summary>The timeout of the first attempts, during which a new Service usually gets its rules.</summary>
+    private static readonly TimeSpan EarlyTry = TimeSpan.FromMilliseconds(200);
 
     /// <param name="arguments">What follows "verify-pod".</param>
     /// <param name="output">Standard output: the pod's log, or what exec returns.</param>
@@ -117,7 +120,8 @@ public static class TestPodProgram
         string? problem = null;
         while (true)
         {
-            using var timeout = new CancellationTokenSource(target.Kind == ProbeKind.Resolve ? limit : OneTry, time);
+            var oneTry = time.GetElapsedTime(started) < limit / 10 ? EarlyTry : OneTry;
+            using var timeout = new CancellationTokenSource(target.Kind == ProbeKind.Resolve ? limit : oneTry, time);
             using var attempt = CancellationTokenSource.CreateLinkedTokenSource(timer.Token, timeout.Token);
             try
             {

@@ -117,7 +117,7 @@ public sealed class TestPodProgramTests
         public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
         {
             var timer = base.CreateTimer(callback, state, dueTime, period);
-            if (dueTime < TimeSpan.FromSeconds(1))
+            if (dueTime == TestPodProgram.Again)
                 _ = Task.Run(() => Advance(Limit));
             return timer;
         }
