@@ -95,7 +95,15 @@ internal sealed class ClusterSpecApplier(
 
         // Set the proxy before a rollout pulls images. That restarts the container runtime, so change one node at a time.
         foreach (var node in nodes.ToList())
+        {
             await Fleet.EachAsync([node], host => run.Setup.SetProxyAsync(host, cancellationToken), cancellationToken);
+            if (node.Failure is not null)
+            {
+                run.Notes.Add($"The proxy failed on {node.Label}, so the nodes after it keep their setting.");
+                break;
+            }
+        }
+
         var version = VersionOf(file.Spec, found.Version);
         var undone = found.Trial is { Phase: TrialPhases.Undoing or TrialPhases.Undone } last && last.Version == version ? last : null;
         if (undone is { Rejected: true })

@@ -59,8 +59,11 @@ internal sealed class HostPreflight(RemoteHost host, ClusterFile file, string? c
             warn(host, $"firewall: cpctl {verb} it for the cluster, in these steps:\n{commands}");
         }
 
-        Judge(result, Pending, text => warn(host, text));
-        return result.Error.Split('\n').Any(line => line.StartsWith(Pending is null ? "fix " : "would fix ", StringComparison.Ordinal));
+        var fixes = result
+            .Error.Split('\n')
+            .Any(line => line.StartsWith(Pending is null ? "fix " : "would fix ", StringComparison.Ordinal));
+        Judge(result, Pending is [] && !fixes ? null : Pending, text => warn(host, text));
+        return fixes;
     }
 
     /// <summary>Reports a preflight run's warnings and throws its errors. A preview omits those that the installation will fix.</summary>

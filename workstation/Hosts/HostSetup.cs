@@ -90,9 +90,15 @@ internal sealed class HostSetup(ClusterFile file, HostUploadFiles uploads, bool 
             Pending = pending,
         };
 
-        // Show warnings only in a dry run. A real run repeats the preflight after the installation, and shows them then.
-        if (await preview.RunAsync(isDryRun ? warn : (_, _) => { }, cancellationToken) && isDryRun)
+        var warnings = new List<string>();
+        var needsFixes = await preview.RunAsync(isDryRun ? warn : (_, text) => warnings.Add(text), cancellationToken);
+        if (needsFixes && isDryRun)
             host.Changes.Add("fixes");
+
+        // If anything is left to install or fix, a real run repeats the preflight afterwards, and shows the warnings then.
+        host.HasPassedPreflight = !needsFixes && pending.Length == 0;
+        if (host.HasPassedPreflight)
+            warnings.ForEach(text => warn(host, text));
     }
 
     /// <summary>Removes the temporary cpctl binary that checked the host, unless it was installed or the connection has dropped.</summary>
@@ -142,7 +148,8 @@ internal sealed class HostSetup(ClusterFile file, HostUploadFiles uploads, bool 
         await InstallRuntimeAsync(host, cancellationToken);
         await InstallKubeletAsync(host, cancellationToken);
         await LoadAsync(host, Archives, cancellationToken);
-        if (host.Facts!.IsBare && !isDryRun && await new HostPreflight(host, file, configuration).RunAsync(warn, cancellationToken))
+        var isChecked = isDryRun || host is { HasPassedPreflight: true, Changes: [] or ["cpctl"] };
+        if (host.Facts!.IsBare && !isChecked && await new HostPreflight(host, file, configuration).RunAsync(warn, cancellationToken))
             host.Changes.Add("fixes");
         await OpenFirewallAsync(host, cancellationToken);
         host.Rest("ready");

@@ -33,6 +33,9 @@ internal sealed class RemoteHost(HostEntry entry, IHostProgress progress)
     /// <summary>Whether the workstation's cpctl was copied to the host for a check, but not installed.</summary>
     public bool HasStagedCpctl { get; set; }
 
+    /// <summary>Whether the host passed every preflight check as it was found.</summary>
+    public bool HasPassedPreflight { get; set; }
+
     /// <summary>The proxy variables with which the host's scripts run.</summary>
     public IReadOnlyList<string> Variables { get; set; } = [];
 

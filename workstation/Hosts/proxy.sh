@@ -2,6 +2,8 @@
 # Gives a container runtime its proxy variables: proxy.sh UNIT DROP-IN. An empty drop-in removes them. Containers keep running.
 drop_in=/etc/systemd/system/$1.service.d/zz-cpctl-proxy.conf
 mkdir -p "${drop_in%/*}"
+# Until the runtime has restarted, survey.sh must not take the new file for the running setting.
+touch /run/cpctl-proxy-pending
 if [ -n "$2" ]; then
   (umask 077 && printf %s "$2" >"$drop_in.new")
   mv "$drop_in.new" "$drop_in"
@@ -10,3 +12,4 @@ else
 fi
 systemctl daemon-reload
 ! systemctl --quiet is-active "$1" || systemctl restart "$1"
+rm /run/cpctl-proxy-pending

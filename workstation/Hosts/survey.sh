@@ -2,7 +2,12 @@
 # Prints what cpctl needs to know of a host, as NAME=VALUE lines. Changes nothing, and needs no cpctl on the host.
 # $1 is "worker" if the file calls the host one.
 has() { command -v "$1" >/dev/null; }
-say() { printf '%s=%s\n' "$1" "$(printf %s "$2" | tr -d '\n')"; }
+newline='
+'
+say() {
+  case $2 in *"$newline"*) set -- "$1" "$(printf %s "$2" | tr -d '\n')" ;; esac
+  printf '%s=%s\n' "$1" "$2"
+}
 
 say time "$(date +%s)"
 say machine "$(cat /etc/machine-id 2>/dev/null || true)"
@@ -26,7 +31,9 @@ own=/usr/local/bin/kubelet
 has_plugins() { for plugin; do [ -x "/opt/cni/bin/$plugin" ] || return 1; done; }
 ! has_plugins bridge ptp host-local loopback portmap || say has-cni-plugins yes
 if [ -s /etc/ssl/certs/ca-certificates.crt ] || [ -s /etc/pki/tls/certs/ca-bundle.crt ]; then say has-ca-certificates yes; fi
-! has cpctl || say cpctl "$(sha256sum <"$(command -v cpctl)" | cut -c1-64)"
+# openssl uses the processor's SHA instructions, and is five times as fast as Debian's sha256sum.
+checksum() { openssl dgst -sha256 -r <"$1" 2>/dev/null || sha256sum <"$1"; }
+! has cpctl || say cpctl "$(checksum "$(command -v cpctl)" | cut -c1-64)"
 runtime=containerd
 [ ! -e /run/crio/crio.sock ] || runtime=crio
 say runtime $runtime
@@ -40,6 +47,7 @@ say https-proxy "$(variable HTTPS_PROXY https_proxy)"
 say no-proxy "$(variable NO_PROXY no_proxy)"
 drop_in=/etc/systemd/system/$runtime.service.d/zz-cpctl-proxy.conf
 [ ! -e $drop_in ] || say proxy-drop-in "$(sha256sum <$drop_in | cut -c1-64)"
+[ ! -e /run/cpctl-proxy-pending ] || say proxy-drop-in pending
 
 if [ -d /run/systemd/system ] && [ ! -e /var/lib/cpctl/node.json ]; then
   ! systemctl show --property=Environment $runtime | grep -qi '_proxy=' || say runtime-has-proxy yes
@@ -88,6 +96,7 @@ fi
 config=/etc/containerd/config.toml
 if [ ! -e $config ] || grep -q '^# Written by cpctl apply' $config; then
   say containerd-config "$(cat $config 2>/dev/null | sha256sum | cut -c1-64)"
+  [ ! -e /run/cpctl-containerd-pending ] || say containerd-config pending
 elif has dpkg-query && dpkg-query --show --showformat='${Conffiles}\n' 'containerd*' 2>/dev/null | grep -q "$config $(md5sum <$config | cut -c1-32)"; then
   say containerd-config packaged
 elif has rpm && rpm --query --file $config >/dev/null 2>&1 && ! rpm --verify --file $config | grep -q "5.* $config"; then

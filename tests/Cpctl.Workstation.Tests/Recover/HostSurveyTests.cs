@@ -94,6 +94,32 @@ public sealed class HostSurveyTests : IDisposable
         Assert.Equal("http://proxy:3128 a,.b", $"{facts["https-proxy"]} {facts["no-proxy"]}");
     }
 
+    [Theory]
+    [InlineData("proxy", "proxy-drop-in", "containerd", "[Service]")]
+    [InlineData("containerd", "containerd-config", "# Written by cpctl apply")]
+    public async Task Survey_TheRuntimeDidNotRestartWithItsNewFile_ReportsAnotherSetting(
+        string script,
+        string fact,
+        params string[] arguments
+    )
+    {
+        Directory.CreateDirectory(Paths.At("run"));
+        var change = HostScripts.Named(script, arguments).ToSubshell();
+
+        Assert.NotEqual(0, (await RunAsync($"systemctl() {{ [ $1 != restart ]; }}\n{change}")).ExitCode);
+        Assert.Equal("pending", (await SurveyAsync())[fact]);
+
+        Assert.Equal(0, (await RunAsync($"systemctl() {{ :; }}\n{change}")).ExitCode);
+        Assert.Matches("^[0-9a-f]{64}$", (await SurveyAsync())[fact]);
+    }
+
+    private Task<ProgramRunResult> RunAsync(string script)
+    {
+        foreach (var place in new[] { "var/lib/", "etc/", "run/cpctl-", "proc/self/mounts" })
+            script = script.Replace($"/{place}", $"{Paths.Root}/{place}", StringComparison.Ordinal);
+        return ProgramRunResult.RunAsync("sh", ["-c", script], TestContext.Current.CancellationToken);
+    }
+
     private async Task<ExitCode?> RefusalAsync()
     {
         var host = new RemoteHost(new HostEntry("10.0.0.1", NodeRole.ControlPlane), new SilentProgress()) { Facts = await SurveyAsync() };
@@ -103,10 +129,7 @@ public sealed class HostSurveyTests : IDisposable
 
     private async Task<HostSurveyResult> SurveyAsync()
     {
-        var script = HostScripts.Named("survey").ToSubshell();
-        foreach (var place in new[] { "var/lib/", "etc/", "proc/self/mounts" })
-            script = script.Replace($"/{place}", $"{Paths.Root}/{place}", StringComparison.Ordinal);
-        var run = await ProgramRunResult.RunAsync("sh", ["-c", script], TestContext.Current.CancellationToken);
+        var run = await RunAsync(HostScripts.Named("survey").ToSubshell());
         Assert.True(run.ExitCode == 0, run.Error);
         return HostSurveyResult.Parse(run.Output, DateTimeOffset.UnixEpoch);
     }
