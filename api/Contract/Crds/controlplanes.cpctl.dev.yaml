@@ -100,6 +100,14 @@ spec:
             - rule: "!has(self.backup) || has(self.backup.destination.directory) != has(self.backup.destination.s3)"
               fieldPath: .backup.destination
               message: needs exactly one destination. Set either directory or s3, and list others in additionalDestinations.
+            - rule: "!has(self.controlPlane) || self.controlPlane.replicas % 2 == 1"
+              fieldPath: .controlPlane.replicas
+              message: is even; an even number of etcd members tolerates no more losses than one fewer. Choose 1, 3, 5 or 7.
+            - rule: >-
+                !has(self.controlPlane)
+                || duration(self.controlPlane.replaceAfter) >= duration('1m') && duration(self.controlPlane.replaceAfter) <= duration('168h')
+              fieldPath: .controlPlane.replaceAfter
+              message: is out of range; a machine that only reboots must not be replaced. Choose a duration from 1m to 168h.
             - rule: "!has(self.updates) || size(self.updates.publicKeys) > 0"
               fieldPath: .updates.publicKeys
               message: >-
@@ -1213,9 +1221,6 @@ spec:
                     description: Number of control-plane nodes; 1, 3, 5 or 7.
                     minimum: 1
                     maximum: 7
-                    x-kubernetes-validations:
-                    - rule: self % 2 == 1
-                      message: is even; an even number of etcd members tolerates no more losses than one fewer. Choose 1, 3, 5 or 7.
                   sparePool:
                     type: string
                     description: NodePool whose workers are the spares. Each of them can be given the cluster's keys.
@@ -1226,9 +1231,6 @@ spec:
                     description: How long neither the agent nor the etcd member of a node must answer before it is replaced.
                     default: 10m
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
-                    x-kubernetes-validations:
-                    - rule: duration(self) >= duration('1m') && duration(self) <= duration('168h')
-                      message: is out of range; a machine that only reboots must not be replaced. Choose a duration from 1m to 168h.
               manifests:
                 type: array
                 description: >-

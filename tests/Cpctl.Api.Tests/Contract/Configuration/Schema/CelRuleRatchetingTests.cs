@@ -38,6 +38,19 @@ public sealed class CelRuleRatchetingTests
         });
     }
 
+    /// <summary>An API server skips a rule for edits where there is no old value, so a new section would not be checked.</summary>
+    [Fact]
+    public void Rules_OfTheSpec_AreOnFieldsThatAlwaysExist()
+    {
+        var optional =
+            from section in CelRuleRatcheting.Objects(CrdCatalog.ControlPlaneSchema["properties"]!["spec"])
+            from field in section["properties"] as JsonObject ?? []
+            where field.Value!["default"] is null && CelRuleRatcheting.Objects(field.Value).Any(one => one.ContainsKey("rule"))
+            select field.Key;
+
+        Assert.Empty(optional);
+    }
+
     private static IReadOnlyList<ConfigProblem> Problems(JsonNode file)
     {
         file["apiVersion"] = CpctlApiGroup.Current;
