@@ -5,7 +5,7 @@ using Cpctl.DevCluster.Processes;
 namespace Cpctl.Dev.Benchmarks.Timelines;
 
 /// <summary>
-/// Samples a node's processes five times a second, to include those that exit during an install. CPU time that such a process uses after
+/// Samples a node's processes twice a second, to include those that exit during an install. CPU time that such a process uses after
 /// its last sample is counted as <see cref="Programs.Other"/>.
 /// </summary>
 internal sealed class ProcessWatch : IAsyncDisposable
@@ -38,7 +38,7 @@ internal sealed class ProcessWatch : IAsyncDisposable
         %before = map { $_ => $seen{$_}[3] } keys(%seen);
         $total = total();
         print("watching\n");
-        until (-e $ARGV[0]) { select(undef, undef, undef, 0.2); look(); }
+        until (-e $ARGV[0]) { select(undef, undef, undef, 0.5); look(); }
         printf("total %.2f\n", total() - $total);
         printf("process %s %.2f %.2f %.2f %s\n", @{$seen{$_}}[0 .. 2], $seen{$_}[3] - $before{$_}, $verb{$_}) for keys(%seen);
         """;
@@ -93,7 +93,7 @@ internal sealed class ProcessWatch : IAsyncDisposable
 
         // Omit containerd, its shims and processes seen in only one sample; they show nothing about the order of events.
         var bars = processes
-            .Where(process => process.Program != Programs.Containerd && process.To - process.From > 0.2)
+            .Where(process => process.Program != Programs.Containerd && process.To - process.From > 0.5)
             .OrderBy(process => process.From)
             .Select(process => new Bar(
                 node,
