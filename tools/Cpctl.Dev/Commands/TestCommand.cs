@@ -29,6 +29,12 @@ internal static class TestCommand
                 "Run the tests of Full and Soak, and no others, class by class. The same command continues with those that have not passed on this commit.",
         };
         var minutes = new Option<int?>("--minutes") { Description = "With --parts: begin no further class after this many minutes." };
+        var only = new Option<string[]>("--only")
+        {
+            Description = "With --parts: run only the classes whose names contain one of these.",
+            HelpName = "TEXT",
+            AllowMultipleArgumentsPerToken = true,
+        };
         var command = new Command("test", "Run the tests. The last line is `N passed, N failed`.")
         {
             quick,
@@ -36,12 +42,13 @@ internal static class TestCommand
             soak,
             parts,
             minutes,
+            only,
             matrix,
         };
         command.Validators.Add(result =>
         {
-            if (result.GetResult(minutes) is not null && !result.GetValue(parts))
-                result.AddError("--minutes needs --parts.");
+            if ((result.GetResult(minutes) ?? result.GetResult(only)) is not null && !result.GetValue(parts))
+                result.AddError("--minutes and --only need --parts.");
         });
         command.SetAction(
             (parsed, cancellationToken) =>
@@ -50,7 +57,7 @@ internal static class TestCommand
                 if (parsed.GetValue(matrix) is { } folder)
                     return new ReleaseMatrix(folder, progress).RunAsync(cancellationToken);
                 return parsed.GetValue(parts)
-                    ? new PartsRun(parsed.GetValue(minutes), progress).RunAsync(cancellationToken)
+                    ? new PartsRun(parsed.GetValue(minutes), parsed.GetValue(only) ?? [], progress).RunAsync(cancellationToken)
                     : new TestRun(parsed.GetValue(quick), parsed.GetValue(full), parsed.GetValue(soak), progress).RunAsync(
                         cancellationToken
                     );

@@ -1,20 +1,22 @@
 using Cpctl.DevCluster;
 using Cpctl.DevCluster.Clusters;
-using Cpctl.DevCluster.Packages;
 using Cpctl.DevCluster.Processes;
 
 namespace Cpctl.Dev.Testing;
 
 /// <summary>
 /// Runs the tests of the categories Full and Soak, which take many hours, one class after the other. It records each result with the
-/// commit, so that the same command continues after an interruption.
+/// commit in a file of the repository, so that the same command continues after an interruption, also on another machine.
 /// </summary>
 /// <param name="minutes">No class begins after this time; null for no limit.</param>
-internal sealed class PartsRun(int? minutes, Progress progress)
+/// <param name="only">Parts of the names of the classes to run; empty for all.</param>
+internal sealed class PartsRun(int? minutes, IReadOnlyList<string> only, Progress progress)
 {
+    private const string ResultsFile = "tests/long-tests.json";
+
     private static readonly string[] LongTests = ["--filter-trait", "Category=Full", "--filter-trait", "Category=Soak"];
 
-    private readonly PartResults _results = new(Path.Combine(DevPaths.Cache, "test-parts.json"));
+    private readonly PartResults _results = new(Path.Combine(DevPaths.Repository, ResultsFile));
 
     private static string Evidence => Path.Combine(DevPaths.Artifacts, "parts");
 
@@ -41,7 +43,8 @@ internal sealed class PartsRun(int? minutes, Progress progress)
                 programs[part] = program;
         }
 
-        var due = _results.Due(commit, programs.Keys);
+        var chosen = programs.Keys.Where(part => only.Count == 0 || only.Any(name => part.Contains(name, StringComparison.Ordinal)));
+        var due = _results.Due(commit, chosen);
         foreach (var (index, part) in due.Index().TakeWhile(_ => minutes is null || progress.Elapsed.TotalMinutes < minutes))
         {
             progress.Say($"class {index + 1} of {due.Count}: {part}");
@@ -51,16 +54,18 @@ internal sealed class PartsRun(int? minutes, Progress progress)
         return Report(commit, [.. programs.Keys]);
     }
 
+    /// <summary>Returns the last commit that changed anything but the results.</summary>
     private static async Task<string> CommitAsync(CancellationToken cancellationToken)
     {
-        var changes = (
-            await new Command("git", "-C", DevPaths.Repository, "status", "--porcelain").RunAsync(cancellationToken)
-        ).EnsureSuccess();
-        return changes.Output.Length == 0
-            ? (await SourceCommit.ReadAsync(DevPaths.Repository, "HEAD", cancellationToken)).Id
-            : throw new InvalidOperationException(
-                $"The results of --parts belong to a commit. Commit or stash these changes:\n{changes.Output}"
-            );
+        return await GitAsync("status", "--porcelain") is { Length: > 0 } changes
+            ? throw new InvalidOperationException($"The results of --parts belong to a commit. Commit or stash these changes:\n{changes}")
+            : await GitAsync("rev-list", "-1", "HEAD");
+
+        async Task<string> GitAsync(params string[] arguments)
+        {
+            var git = new Command("git", ["-C", DevPaths.Repository, .. arguments, "--", ".", $":!{ResultsFile}"]);
+            return (await git.RunAsync(cancellationToken)).EnsureSuccess().Output.TrimEnd();
+        }
     }
 
     private async Task RunAsync(
