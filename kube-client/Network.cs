@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
+using System.Security.Cryptography.X509Certificates;
 
 namespace Cpctl.KubeClient;
 
@@ -22,6 +23,9 @@ public abstract class Network
 
     /// <summary>Returns the path from which to read a certificate or key that a kubeconfig names. Only simulations change it.</summary>
     public virtual string CredentialFile(string path) => path;
+
+    /// <summary>Verifies a chain. Simulations keep the result for as long as the same certificates are valid.</summary>
+    public virtual bool Verify(X509Certificate2Collection chain, X509Certificate2Collection authorities, Func<bool> verify) => verify();
 
     /// <summary>Returns the handler to send requests with. It has the settings of <paramref name="handler"/> and disposes it.</summary>
     public virtual HttpMessageHandler Handler(HttpMessageHandler handler) => handler;

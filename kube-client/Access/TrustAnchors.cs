@@ -2,6 +2,7 @@ using System.Net.Security;
 using System.Security.Authentication;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Cpctl.Api.Contract;
 
 namespace Cpctl.KubeClient.Access;
 
@@ -16,7 +17,9 @@ public sealed class TrustAnchors(X509Certificate2Collection authorities)
     private static readonly Lazy<TrustAnchors> OfMachine = new(() => new(SystemCaCertificates.Read(Environment.GetEnvironmentVariable)));
 
     /// <exception cref="CryptographicException">The PEM is malformed.</exception>
-    public static TrustAnchors FromPem(string pem)
+    public static TrustAnchors FromPem(string pem) => PureCalls.Current.Call(pem, Parse);
+
+    private static TrustAnchors Parse(string pem)
     {
         var authorities = new X509Certificate2Collection();
         authorities.ImportFromPem(pem);
@@ -50,7 +53,7 @@ public sealed class TrustAnchors(X509Certificate2Collection authorities)
     /// </summary>
     /// <param name="presented">The intermediates sent with the certificate; null for none.</param>
     public bool Trusts(X509Certificate2 certificate, X509Certificate2Collection? presented = null) =>
-        ReachesAnchor(certificate, presented, Unrooted);
+        Network.Current.Verify([certificate, .. presented ?? []], authorities, () => ReachesAnchor(certificate, presented, Unrooted));
 
     /// <summary>Whether a certificate chains to one of these CAs, even if it is expired or not yet valid.</summary>
     public bool Signed(X509Certificate2 certificate) =>

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Cpctl.Api.Contract;
 using Cpctl.NodeLocal;
 using Cpctl.Pki.Leaves;
 using Cpctl.Pki.Signers;
@@ -43,13 +44,13 @@ public sealed class StartupCredentialRepair(NodeIdentity node, NodePaths paths, 
         AuthorityBundle.Fingerprints(File.ReadAllText(Trust(paths))) is [var first, ..] ? first : null;
 
     /// <summary>Reads a certificate and its key; null unless they belong together.</summary>
-    private static StoredLeaf? ReadPair(KeyPairFiles files)
+    private static StoredLeaf? ReadPair(KeyPairFiles files) =>
+        files.Read() is { } stored ? PureCalls.Current.Call(stored, IfMatching) : null;
+
+    private static StoredLeaf? IfMatching(StoredLeaf stored)
     {
         try
         {
-            if (files.Read() is not { } stored)
-                return null;
-
             X509Certificate2.CreateFromPem(stored.Chain, stored.Key).Dispose();
             return stored;
         }

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.KubeClient.Access;
 using Cpctl.Pki.Signers;
@@ -50,7 +51,8 @@ internal static class LeafInspector
         stored is not null && TryRead(stored, out var chain, out _) ? chain[0] : null;
 
     /// <summary>Whether the CA's key signed the leaf. Ignores validity periods.</summary>
-    internal static bool IsSignedBy(X509Certificate2 leaf, X509Certificate2 authority) => new TrustAnchors([authority]).Signed(leaf);
+    internal static bool IsSignedBy(X509Certificate2 leaf, X509Certificate2 authority) =>
+        PureCalls.Current.Call((leaf, authority), static pair => new TrustAnchors([pair.authority]).Signed(pair.leaf));
 
     private static LeafDefect IdentityDefect(
         LeafSpec spec,
@@ -118,7 +120,7 @@ internal static class LeafInspector
         key = null!;
         try
         {
-            chain.ImportFromPem(stored.Chain);
+            chain = AuthorityBundle.Read(stored.Chain);
             key = PrivateKey.FromPem(stored.Key);
             return chain.Count > 0;
         }

@@ -11,7 +11,7 @@ public sealed class SealingKey : IDisposable
     private SealingKey(ECDiffieHellman key) => Key = key;
 
     /// <summary>The public key, which the node sends in its join request.</summary>
-    public SealingPublicKey PublicKey => new(Key.ExportSubjectPublicKeyInfo());
+    public SealingPublicKey PublicKey => field ??= new(Key.ExportSubjectPublicKeyInfo());
 
     internal ECDiffieHellman Key { get; }
 

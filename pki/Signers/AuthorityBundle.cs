@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Cpctl.Api.Contract;
 
 namespace Cpctl.Pki.Signers;
 
@@ -11,7 +12,9 @@ public static class AuthorityBundle
     public static IReadOnlyList<string> Fingerprints(string pem) => [.. Read(pem).Select(Fingerprint)];
 
     /// <exception cref="CryptographicException">The text is not PEM.</exception>
-    public static X509Certificate2Collection Read(string pem)
+    public static X509Certificate2Collection Read(string pem) => [.. PureCalls.Current.Call(pem, Parse)];
+
+    private static X509Certificate2Collection Parse(string pem)
     {
         var certificates = new X509Certificate2Collection();
         certificates.ImportFromPem(pem);

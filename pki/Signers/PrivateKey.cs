@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 
 namespace Cpctl.Pki.Signers;
@@ -14,7 +15,7 @@ public sealed class PrivateKey
     public KeyAlgorithm Algorithm { get; }
 
     /// <summary>The public key as a DER SubjectPublicKeyInfo, from which CA pins and fingerprints are computed.</summary>
-    public byte[] PublicKeyInfo => _key.ExportSubjectPublicKeyInfo();
+    public byte[] PublicKeyInfo => field ??= _key.ExportSubjectPublicKeyInfo();
 
     /// <summary>SHA-256 of <see cref="PublicKeyInfo"/>, 64 hexadecimal digits.</summary>
     internal string PublicKeyFingerprint => Convert.ToHexStringLower(SHA256.HashData(PublicKeyInfo));
@@ -38,7 +39,8 @@ public sealed class PrivateKey
 
     /// <summary>Reads PKCS#8, PKCS#1 or SEC1 PEM.</summary>
     /// <exception cref="CryptographicException">Not a private key of a known algorithm.</exception>
-    public static PrivateKey FromPem(string pem) => Import(pem, "private", key => new PrivateKey(key, AlgorithmOf(key)));
+    public static PrivateKey FromPem(string pem) =>
+        PureCalls.Current.Call(pem, static text => Import(text, "private", key => new PrivateKey(key, AlgorithmOf(key))));
 
     /// <summary>Imports the PEM as an ECDSA key, or else as an RSA key, and passes the key to <paramref name="wrap"/>.</summary>
     /// <param name="kind">"private" or "public", for the error message.</param>

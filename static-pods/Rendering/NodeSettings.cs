@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 
@@ -88,7 +89,9 @@ public static class NodeSettings
 
     /// <summary>Parses a revision's settings.yaml into a spec. Fields that the file does not record have their defaults.</summary>
     /// <exception cref="InvalidDataException">The text is not a settings file.</exception>
-    public static ControlPlaneSpec Read(string text)
+    public static ControlPlaneSpec Read(string text) => PureCalls.Current.Call(text, Deserialize);
+
+    private static ControlPlaneSpec Deserialize(string text)
     {
         try
         {

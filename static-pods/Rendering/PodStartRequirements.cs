@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Runtime.CompilerServices;
 using System.Text.Json.Nodes;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 
 namespace Cpctl.StaticPods.Rendering;
@@ -17,7 +18,7 @@ public sealed record PodStartRequirements(IReadOnlyList<string> Images, int User
     public IReadOnlyList<HostPath> ExtraPaths { get; init; } = [];
 
     /// <exception cref="InvalidDataException">The text is not a pod manifest.</exception>
-    public static PodStartRequirements Read(string manifest) => Parsed.GetValue(manifest, Parse);
+    public static PodStartRequirements Read(string manifest) => Parsed.GetValue(manifest, text => PureCalls.Current.Call(text, Parse));
 
     private static PodStartRequirements Parse(string manifest)
     {
