@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Diagnostics;
 using System.Globalization;
+using Cpctl.NodeLocal;
 using Cpctl.Simulation.Contracts;
 using Cpctl.Simulation.Scenarios;
 
@@ -42,6 +43,7 @@ root.Validators.Add(given =>
         given.AddError("--faults is never reached with --idle or --install-only.");
 });
 root.SetAction(Run);
+DefaultTrustStore.Disable();
 
 // The scheduler must be called from outside the thread pool, so nothing here is asynchronous.
 try

@@ -19,34 +19,44 @@ internal sealed class ConnectionPool(SimulatedProcess client, SocketsHttpHandler
         new("The operation was canceled.", new TimeoutException($"No answer within {limit.TotalSeconds} seconds."));
 
     /// <param name="name">The name that the server's certificate must have; null without TLS.</param>
-    /// <exception cref="HttpRequestException">The connection or the handshake failed.</exception>
-    public async Task<Connection> GetAsync(string host, int port, string? name, CancellationToken cancellationToken)
+    /// <returns>The connection, or the failure. Most attempts under a fault fail, and throwing through each await is slow.</returns>
+    public async Task<(Connection? Connection, Exception? Failure)> GetAsync(
+        string host,
+        int port,
+        string? name,
+        CancellationToken cancellationToken
+    )
     {
         if (_open.TryGetValue((host, port), out var kept) && kept.IsReusable(settings))
-            return kept;
+            return (kept, null);
 
         using var limit = new TimeoutToken(ConnectTimeout, client.Time, cancellationToken);
+        var (route, error) = await Route.OpenAsync(client, host, port, limit.Token);
+        if (error == SocketError.OperationAborted)
+            return (
+                null,
+                cancellationToken.IsCancellationRequested ? new OperationCanceledException(cancellationToken) : TimedOut(ConnectTimeout)
+            );
+        if (route is null)
+        {
+            var cause = new SocketException((int)error);
+            var kind = error == SocketError.HostNotFound ? HttpRequestError.NameResolutionError : HttpRequestError.ConnectionError;
+            return (null, new HttpRequestException(kind, $"{cause.Message} ({host}:{port})", cause));
+        }
+
         try
         {
-            var route = await Route.OpenAsync(client, host, port, limit.Token);
             var caller = name is null ? new Caller(client, []) : Handshake(route.Listener.Server, name);
             var pings = settings.KeepAlivePingDelay != Timeout.InfiniteTimeSpan;
             var silence = pings ? settings.KeepAlivePingDelay + settings.KeepAlivePingTimeout : keepAlive;
-            return _open[(host, port)] = new Connection(route, caller, silence);
-        }
-        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
-        {
-            throw TimedOut(ConnectTimeout);
-        }
-        catch (SocketException e)
-        {
-            var isName = e.SocketErrorCode == SocketError.HostNotFound;
-            var kind = isName ? HttpRequestError.NameResolutionError : HttpRequestError.ConnectionError;
-            throw new HttpRequestException(kind, $"{e.Message} ({host}:{port})", e);
+            return (_open[(host, port)] = new Connection(route, caller, silence), null);
         }
         catch (Exception e) when (e is AuthenticationException or IOException)
         {
-            throw new HttpRequestException(HttpRequestError.SecureConnectionError, "The SSL connection could not be established.", e);
+            return (
+                null,
+                new HttpRequestException(HttpRequestError.SecureConnectionError, "The SSL connection could not be established.", e)
+            );
         }
     }
 

@@ -51,19 +51,27 @@ internal sealed record Route(Machine From, IPAddress? Address, int Port, Listene
     }
 
     /// <summary>Connects as the kernel does, which repeats an unanswered SYN for about two minutes.</summary>
-    /// <exception cref="SocketException">No connection was made.</exception>
-    public static async Task<Route> OpenAsync(SimulatedProcess client, string host, int port, CancellationToken cancellationToken)
+    /// <returns>The route, or why there is none: OperationAborted after a cancellation.</returns>
+    public static async Task<(Route? Route, SocketError Error)> OpenAsync(
+        SimulatedProcess client,
+        string host,
+        int port,
+        CancellationToken cancellationToken
+    )
     {
         for (var pause = 1; ; pause *= 2)
         {
-            await Task.Delay(Latency(client.Machine, client.Machine), client.Time, cancellationToken);
-            var error = SocketError.TimedOut;
-            if (client.IsAlive && Find(client.Machine, host, port, out error) is { } route)
-                return route;
-            if (error != SocketError.TimedOut || pause > 64)
-                throw new SocketException((int)error);
+            await Task.Delay(Latency(client.Machine, client.Machine), client.Time, cancellationToken)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (cancellationToken.IsCancellationRequested)
+                return (null, SocketError.OperationAborted);
 
-            await client.World.DelayAsync(pause, cancellationToken);
+            var error = SocketError.TimedOut;
+            var route = client.IsAlive ? Find(client.Machine, host, port, out error) : null;
+            if (error != SocketError.TimedOut || pause > 64)
+                return (route, error);
+
+            await client.World.DelayAsync(pause, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 

@@ -28,62 +28,62 @@ internal sealed class SimulatedChannel(SimulatedProcess client, Uri address, Soc
         request is not (RangeRequest or AlarmRequest { Action: AlarmRequest.Types.AlarmAction.Get })
         && !Array.Exists(Reads, part => method.Contains(part, StringComparison.Ordinal));
 
-    private async Task<Connection> ConnectAsync(CancellationToken cancellationToken)
+    private async Task<(Connection? Connection, Exception? Failure)> ConnectAsync(CancellationToken cancellationToken)
     {
         if (address.Scheme != Uri.UriSchemeHttps)
             return await _pool.GetAsync("localhost", SimulatedNetwork.RuntimePort, name: null, cancellationToken);
 
         // These are the limits of EtcdOnDemandConnector, which waits only briefly for a machine that did not answer last time.
         _pool.ConnectTimeout = _wasSilent ? TimeSpan.FromMilliseconds(100) : settings.ConnectTimeout * 0.75;
-        try
-        {
-            var connection = await _pool.GetAsync(address.IdnHost, address.Port, address.IdnHost, cancellationToken);
-            _wasSilent = false;
-            return connection;
-        }
-        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
-        {
-            _wasSilent = true;
-            throw new IOException("Error connecting to the server.", new SocketException((int)SocketError.TimedOut));
-        }
+        var result = await _pool.GetAsync(address.IdnHost, address.Port, address.IdnHost, cancellationToken);
+        var isSilent = result.Failure is OperationCanceledException && !cancellationToken.IsCancellationRequested;
+        _wasSilent = isSilent || (_wasSilent && result.Connection is null);
+        return isSilent
+            ? (null, new IOException("Error connecting to the server.", new SocketException((int)SocketError.TimedOut)))
+            : result;
     }
 
     /// <summary>Applies a call's deadline, and reports failures as Grpc.Net.Client does.</summary>
-    private async Task<T> RunAsync<T>(CallOptions options, Func<CancellationToken, Task<T>> call)
+    /// <param name="open">The connection of a stream that has begun; null to connect.</param>
+    private async Task<Task<T>> TryAsync<T>(CallOptions options, Connection? open, Func<Connection, CancellationToken, Task<T>> call)
     {
         ObjectDisposedException.ThrowIf(_isDisposed, this);
         var left = options.Deadline is { } end
             ? TimeSpan.FromTicks(Math.Max(0, (end - client.Machine.Now.UtcDateTime).Ticks))
             : Timeout.InfiniteTimeSpan;
         using var limit = new TimeoutToken(left, client.Time, options.CancellationToken);
-        try
+        var (connection, failure) = open is null ? await ConnectAsync(limit.Token) : (open, null);
+        if (connection is not null)
         {
-            return await call(limit.Token);
+            var calling = call(connection, limit.Token);
+            await ((Task)calling).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            failure = calling.IsCanceled ? new OperationCanceledException() : calling.Exception?.InnerException;
+            if (failure is not (OperationCanceledException or IOException))
+                return calling;
         }
-        catch (OperationCanceledException e)
-        {
-            throw new RpcException(new Status(limit.TimedOut ? StatusCode.DeadlineExceeded : StatusCode.Cancelled, "", e));
-        }
-        catch (Exception e) when (e is HttpRequestException or IOException)
-        {
-            throw new RpcException(new Status(StatusCode.Unavailable, $"Error starting gRPC call. {e.Message}", e));
-        }
+
+        var status =
+            failure is OperationCanceledException
+                ? new Status(limit.TimedOut ? StatusCode.DeadlineExceeded : StatusCode.Cancelled, "", failure)
+                : new Status(StatusCode.Unavailable, $"Error starting gRPC call. {failure!.Message}", failure);
+        return Task.FromException<T>(new RpcException(status));
     }
 
-    private Task<T> CallAsync<T>(string method, IMessage request, CallOptions options) => RunAsync(options, async token =>
-        {
-            var connection = await ConnectAsync(token);
-            var (process, server) = connection.Route.Listener;
-            return (T)await connection.ExchangeAsync(IsWrite(method, request), HandleAsync, token);
-
-            // gRPC tells etcd the deadline. The runtime finishes what it has begun.
-            async Task<IMessage> HandleAsync()
+    private Task<T> CallAsync<T>(string method, IMessage request, CallOptions options) =>
+        TryAsync(options, open: null, async (connection, token) =>
             {
-                var deadline = address.Scheme == Uri.UriSchemeHttps ? token : CancellationToken.None;
-                using var wanted = CancellationTokenSource.CreateLinkedTokenSource(process.Gone, deadline);
-                return await server.CallAsync(request, options.Headers, connection.Caller, wanted.Token);
-            }
-        });
+                var (process, server) = connection.Route.Listener;
+                return (T)await connection.ExchangeAsync(IsWrite(method, request), HandleAsync, token);
+
+                // gRPC tells etcd the deadline. The runtime finishes what it has begun.
+                async Task<IMessage> HandleAsync()
+                {
+                    var deadline = address.Scheme == Uri.UriSchemeHttps ? token : CancellationToken.None;
+                    using var wanted = CancellationTokenSource.CreateLinkedTokenSource(process.Gone, deadline);
+                    return await server.CallAsync(request, options.Headers, connection.Caller, wanted.Token);
+                }
+            })
+            .Unwrap();
 
     private sealed class Invoker(SimulatedChannel channel) : CallInvoker
     {
@@ -154,7 +154,13 @@ internal sealed class SimulatedChannel(SimulatedProcess client, Uri address, Soc
         public WriteOptions? WriteOptions { get; set; }
 
         public Task<bool> MoveNext(CancellationToken cancellationToken) =>
-            channel.RunAsync(cancellationToken.CanBeCanceled ? options.WithCancellationToken(cancellationToken) : options, NextAsync);
+            channel
+                .TryAsync(
+                    cancellationToken.CanBeCanceled ? options.WithCancellationToken(cancellationToken) : options,
+                    _connection,
+                    NextAsync
+                )
+                .Unwrap();
 
         public Task WriteAsync(TRequest message) => WriteAsync(message, CancellationToken.None);
 
@@ -165,11 +171,11 @@ internal sealed class SimulatedChannel(SimulatedProcess client, Uri address, Soc
 
         public void Dispose() => _ = EndAsync();
 
-        private async Task<bool> NextAsync(CancellationToken cancellationToken)
+        private async Task<bool> NextAsync(Connection connection, CancellationToken cancellationToken)
         {
             if (_connection is null)
             {
-                _connection = await channel.ConnectAsync(cancellationToken);
+                _connection = connection;
                 await _connection.TravelAsync(cancellationToken);
             }
 

@@ -10,28 +10,38 @@ internal sealed class SimulatedHandler(SimulatedProcess client, SocketsHttpHandl
     /// <summary>Linux gives up on unacknowledged data after about this long.</summary>
     private readonly ConnectionPool _pool = new(client, settings, TimeSpan.FromMinutes(15));
 
-    protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
+    protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken) =>
+        TrySendAsync(request, cancellationToken).Unwrap();
+
+    private async Task<Task<HttpResponseMessage>> TrySendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
     {
         var url = request.RequestUri!;
         var (host, port) = url.Host == "agent" ? ("localhost", SimulatedNetwork.AgentSocketPort) : (url.IdnHost, url.Port);
         var name = url.Scheme is "https" or "wss" ? request.Headers.Host ?? host : null;
         using var limit = new TimeoutToken(timeout, client.Time, cancellationToken);
-        try
+        var (connection, failure) = await _pool.GetAsync(host, port, name, limit.Token);
+        if (connection is not null)
         {
-            return await ExchangeAsync(await _pool.GetAsync(host, port, name, limit.Token), request, limit.Token);
+            var exchange = ExchangeAsync(connection, request, limit.Token);
+            await ((Task)exchange).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (exchange.IsCompletedSuccessfully)
+                return exchange;
+            failure = exchange.Exception?.InnerException ?? new OperationCanceledException();
         }
-        catch (OperationCanceledException) when (limit.Token.IsCancellationRequested)
+
+        if (failure is OperationCanceledException && limit.Token.IsCancellationRequested)
         {
             // HTTP/1.1 can cancel a request only by closing its connection.
             if (request.Version.Major < 2)
                 _pool.Forget(host, port);
-            cancellationToken.ThrowIfCancellationRequested();
-            throw ConnectionPool.TimedOut(timeout);
+            failure = cancellationToken.IsCancellationRequested
+                ? new OperationCanceledException(cancellationToken)
+                : ConnectionPool.TimedOut(timeout);
         }
-        catch (IOException e)
-        {
-            throw new HttpRequestException(HttpRequestError.Unknown, "An error occurred while sending the request.", e);
-        }
+
+        if (failure is IOException)
+            failure = new HttpRequestException(HttpRequestError.Unknown, "An error occurred while sending the request.", failure);
+        return Task.FromException<HttpResponseMessage>(failure!);
     }
 
     private static async Task<HttpResponseMessage> ExchangeAsync(

@@ -1,6 +1,8 @@
 using System.Net;
 using System.Net.Security;
+using System.Net.Sockets;
 using System.Runtime.CompilerServices;
+using System.Security.Cryptography.X509Certificates;
 using Cpctl.KubeClient;
 using Cpctl.NodeLocal;
 using Cpctl.Simulation.Kernel;
@@ -36,6 +38,9 @@ internal sealed class SimulatedNetwork(SimulatedProcess process) : Network
     public override string CredentialFile(string path) =>
         path.StartsWith(process.World.Root, StringComparison.Ordinal) ? path : process.Paths.At(path.TrimStart('/'));
 
+    public override bool Verify(X509Certificate2Collection chain, X509Certificate2Collection authorities, Func<bool> verify) =>
+        Trust.Cached("cpctl", chain, authorities, process.Machine.Now, verify);
+
     public override HttpMessageHandler Handler(HttpMessageHandler handler) => Replace(handler, Timeout.InfiniteTimeSpan);
 
     public override HttpClient Client(HttpMessageHandler handler, TimeSpan? timeout = null) =>
@@ -49,14 +54,17 @@ internal sealed class SimulatedNetwork(SimulatedProcess process) : Network
         CancellationToken cancellationToken
     )
     {
-        var route = await Route.OpenAsync(process, host, port, cancellationToken);
+        var (route, error) = await Route.OpenAsync(process, host, port, cancellationToken);
+        cancellationToken.ThrowIfCancellationRequested();
+        if (route is null)
+            throw new SocketException((int)error);
         if (tls is not null)
             Trust.Check(route.Listener.Server.Certificates, tls, tls.TargetHost ?? host, process.Machine.Now);
         return route.Address is null || route.Proxy?.Machine == process.Machine ? IPAddress.Loopback : process.Machine.Address;
     }
 
     public override Task ProbeSocketAsync(string path, CancellationToken cancellationToken) =>
-        Route.OpenAsync(process, "localhost", AgentSocketPort, cancellationToken);
+        ProbeAsync("localhost", AgentSocketPort, tls: null, cancellationToken);
 
     public override Task AnnounceAsync(IPEndPoint target, CancellationToken cancellationToken) => Task.CompletedTask;
 

@@ -1,6 +1,9 @@
 using System.Net.Security;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
+using System.Text;
+using Cpctl.Api.Contract;
+using Cpctl.Pki.Signers;
 
 namespace Cpctl.Simulation.Networking;
 
@@ -10,15 +13,15 @@ internal static class Trust
     private const int MostCached = 4096;
     private const X509ChainStatusFlags Unrooted = X509ChainStatusFlags.PartialChain | X509ChainStatusFlags.UntrustedRoot;
 
-    private static readonly Dictionary<string, X509Certificate2Collection> Parsed = new(StringComparer.Ordinal);
-    private static readonly Dictionary<string, (DateTime From, DateTime Until)> Verified = new(StringComparer.Ordinal);
+    private static readonly Dictionary<string, bool> Verified = new(StringComparer.Ordinal);
 
     /// <summary>The certificates of a PEM file; none if it is missing. They are shared: do not change or dispose them.</summary>
-    public static X509Certificate2Collection Read(string file) => Parse(File.Exists(file) ? File.ReadAllText(file) : "");
+    public static X509Certificate2Collection Read(string file) =>
+        AuthorityBundle.Read(File.Exists(file) ? Encoding.ASCII.GetString(File.ReadAllBytes(file)) : "");
 
     /// <summary>Whether a chain, leaf first, leads to one of the CAs and is valid now. As in Go, the CA need not be a root.</summary>
     public static bool Verifies(X509Certificate2Collection chain, string authoritiesPem, DateTimeOffset now) =>
-        Verifies(chain, Parse(authoritiesPem), now);
+        Verifies(chain, AuthorityBundle.Read(authoritiesPem), now);
 
     /// <summary>Does the client's part of a TLS handshake: the product's own callback decides about the server's chain.</summary>
     /// <exception cref="AuthenticationException">The server has no certificate, or the client rejects it.</exception>
@@ -30,7 +33,8 @@ internal static class Trust
         using var chain = new X509Chain { ChainPolicy = tls.CertificateChainPolicy?.Clone() ?? new X509ChainPolicy() };
         chain.ChainPolicy.VerificationTime = now.LocalDateTime;
         chain.ChainPolicy.ExtraStore.AddRange(served.Skip(1).ToArray());
-        var errors = served[0].MatchesHostname(name) ? SslPolicyErrors.None : SslPolicyErrors.RemoteCertificateNameMismatch;
+        var hasName = PureCalls.Current.Call((Leaf: served[0], name), static pair => pair.Leaf.MatchesHostname(pair.name));
+        var errors = hasName ? SslPolicyErrors.None : SslPolicyErrors.RemoteCertificateNameMismatch;
         if (tls.CertificateChainPolicy is not { } policy || !Verifies(served, policy.CustomTrustStore, now))
         {
             errors |= SslPolicyErrors.RemoteCertificateChainErrors;
@@ -44,30 +48,33 @@ internal static class Trust
             throw new AuthenticationException($"The remote certificate was rejected: {errors}");
     }
 
-    private static X509Certificate2Collection Parse(string pem)
+    /// <summary>Caches a verification, which depends on the time only by which of the certificates are valid.</summary>
+    /// <param name="verifier">Keeps the product's results apart from the models'.</param>
+    public static bool Cached(
+        string verifier,
+        X509Certificate2Collection chain,
+        X509Certificate2Collection authorities,
+        DateTimeOffset now,
+        Func<bool> verify
+    )
     {
-        if (Parsed.TryGetValue(pem, out var certificates))
-            return certificates;
-        if (Parsed.Count > MostCached)
-            Parsed.Clear();
-
-        certificates = [];
-        certificates.ImportFromPem(pem);
-        return Parsed[pem] = certificates;
-    }
-
-    private static bool Verifies(X509Certificate2Collection presented, X509Certificate2Collection authorities, DateTimeOffset now)
-    {
-        if (presented.Count == 0 || authorities.Count == 0)
-            return false;
-
-        var anchors = authorities.Select(one => one.Thumbprint).ToList();
-        var key = $"{string.Concat(presented.Select(one => one.Thumbprint))}/{string.Concat(anchors)}";
-        if (Verified.TryGetValue(key, out var valid) && valid.From <= now.LocalDateTime && now.LocalDateTime < valid.Until)
-            return true;
         if (Verified.Count > MostCached)
             Verified.Clear();
 
+        var time = now.LocalDateTime;
+        var key = string.Concat(chain.Select(Describe).Append(verifier).Concat(authorities.Select(Describe)));
+        return Verified.TryGetValue(key, out var result) ? result : Verified[key] = verify();
+
+        string Describe(X509Certificate2 one) => one.Thumbprint + (one.NotBefore <= time && time < one.NotAfter ? "+" : "-");
+    }
+
+    private static bool Verifies(X509Certificate2Collection presented, X509Certificate2Collection authorities, DateTimeOffset now) =>
+        presented.Count > 0
+        && authorities.Count > 0
+        && Cached("model", presented, authorities, now, () => Builds(presented, authorities, now));
+
+    private static bool Builds(X509Certificate2Collection presented, X509Certificate2Collection authorities, DateTimeOffset now)
+    {
         using var chain = new X509Chain();
         chain.ChainPolicy.TrustMode = X509ChainTrustMode.CustomRootTrust;
         chain.ChainPolicy.RevocationMode = X509RevocationMode.NoCheck;
@@ -76,18 +83,12 @@ internal static class Trust
         chain.ChainPolicy.CustomTrustStore.AddRange(authorities);
         chain.ChainPolicy.ExtraStore.AddRange(presented);
         chain.Build(presented[0]);
-        var path = new List<X509Certificate2>();
         foreach (var element in chain.ChainElements)
         {
             if (element.ChainElementStatus.Any(status => (status.Status & ~Unrooted) != X509ChainStatusFlags.NoError))
                 return false;
-
-            path.Add(element.Certificate);
-            if (anchors.Contains(element.Certificate.Thumbprint))
-            {
-                Verified[key] = (path.Max(one => one.NotBefore), path.Min(one => one.NotAfter));
+            if (authorities.Any(one => one.Thumbprint == element.Certificate.Thumbprint))
                 return true;
-            }
         }
 
         return false;

@@ -1,5 +1,7 @@
+using Cpctl.Api.Contract;
 using Cpctl.Simulation.Administration;
 using Cpctl.Simulation.Kernel;
+using Cpctl.Simulation.Programs;
 
 namespace Cpctl.Simulation.Scenarios;
 
@@ -27,6 +29,7 @@ internal sealed class StoryRun
     /// <param name="idle">If not null, the cluster is only installed, and then left alone for these seconds.</param>
     public static RunResult Play(Story story, TextWriter? log = null, double? idle = null)
     {
+        PureCalls.Current = new CachedCalls();
         using var world = new World(story.Seed, log);
         var run = new StoryRun(world);
         RunResult? result = null;
