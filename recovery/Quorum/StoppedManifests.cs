@@ -1,3 +1,4 @@
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Bootstrap.Members;
 using Cpctl.NodeLocal;
@@ -52,7 +53,9 @@ internal sealed class StoppedManifests(NodePaths paths, RecoveryFiles files)
         [
             .. Directory
                 .EnumerateFiles(directory, "*.yaml")
-                .Where(path => !Path.GetFileName(path).StartsWith('.') && ComponentOf(File.ReadAllText(path)) == component)
+                .Where(path =>
+                    !Path.GetFileName(path).StartsWith('.') && PureCalls.Current.Call(File.ReadAllText(path), ComponentOf) == component
+                )
                 .Select(path => Path.GetFileNameWithoutExtension(path)!)
                 .Order(StringComparer.Ordinal),
         ];

@@ -25,6 +25,9 @@ internal sealed class Scheduler : TimeProvider, IThreadPoolWorkItem
     /// <summary>A hash of when each timer was set and fired. Two runs with the same hash took the same course.</summary>
     public ulong Fingerprint { get; private set; }
 
+    /// <summary>The ambient state of code that belongs to no process.</summary>
+    public ExecutionContext EmptyContext { get; } = ExecutionContext.Capture()!;
+
     public override long TimestampFrequency => TimeSpan.TicksPerSecond;
 
     public override TimeZoneInfo LocalTimeZone => TimeZoneInfo.Utc;
@@ -69,6 +72,9 @@ internal sealed class Scheduler : TimeProvider, IThreadPoolWorkItem
             return;
         }
 
+        // Most timers queue no work, so the next one can fire without a turn through the pool.
+        while (ThreadPool.PendingWorkItemCount == 0 && !_main.IsCompleted && _turns < MostTurnsAtOnce && FireNext())
+            _turns++;
         ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
     }
 
@@ -102,7 +108,7 @@ internal sealed class Scheduler : TimeProvider, IThreadPoolWorkItem
 
     private sealed class SimulatedTimer(Scheduler scheduler, TimerCallback callback, object? state) : ITimer
     {
-        private readonly ExecutionContext? _context = ExecutionContext.Capture();
+        private readonly ExecutionContext _context = ExecutionContext.Capture() ?? scheduler.EmptyContext;
         private TimeSpan _period;
         private TimerCallback? _callback = callback;
         private object? _state = state;
@@ -122,10 +128,7 @@ internal sealed class Scheduler : TimeProvider, IThreadPoolWorkItem
         {
             if (_period > TimeSpan.Zero)
                 Change(_period, _period);
-            if (_context is null)
-                _callback!(_state);
-            else
-                ExecutionContext.Run(_context, _callback!.Invoke, _state);
+            ExecutionContext.Run(_context, _callback!.Invoke, _state);
         }
 
         public void Dispose() => (Order, _callback, _state) = (0, null, null);

@@ -52,22 +52,23 @@ internal sealed class Connection(Route route, Caller caller, TimeSpan keepAlive)
     /// <summary>Runs a server's code with the seams of the server's process, or with none, but never with the client's.</summary>
     public Task<T> Serve<T>(Func<Task<T>> handle)
     {
-        if (SimulatedNetwork.ContextOf(route.Listener.Process) is not { } context)
-        {
-            using (ExecutionContext.SuppressFlow())
-                return Task.Run(handle, CancellationToken.None);
-        }
-
         Task<T>? answer = null;
-        ExecutionContext.Run(context, _ => answer = Task.Run(handle, CancellationToken.None), null);
+        ExecutionContext.Run(
+            SimulatedNetwork.ContextOf(route.Listener.Process) ?? World.Clock.EmptyContext,
+            _ => answer = RunAsync(),
+            null
+        );
         return answer!;
+
+        // An exception must end up in the task, even if the server throws before it waits.
+        async Task<T> RunAsync() => await handle();
     }
 
     /// <summary>Waits for what the server produces, and carries it to the client.</summary>
     public async Task<T> ReceiveAsync<T>(Task<T> answer, CancellationToken cancellationToken)
     {
         var server = route.Listener.Process;
-        Task ended = Task.WhenAny(answer, server.Ended, (route.Proxy ?? server).Ended);
+        Task ended = answer.IsCompleted ? answer : Task.WhenAny(answer, server.Ended, (route.Proxy ?? server).Ended);
         while (!ended.IsCompleted)
         {
             await ended.WaitAsync(Ping, World.Clock, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
