@@ -17,6 +17,9 @@ internal sealed record InPlaceBackupContent(byte[]? ControlPlane, long Unreadabl
     /// <summary>Hashes of the backup's security-related objects, which the restore plan compares with the running cluster's.</summary>
     public SecurityObjectHashes Compared { get; private init; } = new();
 
+    /// <summary>The name of the key that the running cluster encrypted with when the backup was read.</summary>
+    public string? ActiveKey { get; private init; }
+
     /// <exception cref="InvalidDataException">The snapshot is damaged.</exception>
     /// <exception cref="IOException">The snapshot can't be read.</exception>
     public static InPlaceBackupContent Read(IByteSource snapshot, EncryptionKeys keys, CancellationToken cancellationToken)
@@ -43,7 +46,7 @@ internal sealed record InPlaceBackupContent(byte[]? ControlPlane, long Unreadabl
             },
             cancellationToken
         );
-        return new InPlaceBackupContent(controlPlane, unreadable, foreign) { Compared = compared };
+        return new InPlaceBackupContent(controlPlane, unreadable, foreign) { Compared = compared, ActiveKey = keys.Active.Name };
     }
 
     // Extracts the key's NAME from an encrypted value's prefix, k8s:enc:PROVIDER:v1:NAME:.

@@ -23,6 +23,7 @@ internal sealed class InPlacePhaseSequence(NodeServices services, ICri cri, Node
     public async Task<string> RunAsync(
         InPlaceRestoreRequest order,
         OpenedBackup backup,
+        Func<CancellationToken, Task> recheck,
         IPhaseProgress progress,
         CancellationToken cancellationToken
     )
@@ -37,7 +38,7 @@ internal sealed class InPlacePhaseSequence(NodeServices services, ICri cri, Node
         await phases.RunAsync(
             [
                 new BuildEtcdDataPhase(recovery, order, backup),
-                new StopOldEtcdPhase(recovery, etcd.Pool),
+                new StopOldEtcdPhase(recovery, etcd.Pool, recheck),
                 new SwapEtcdDataPhase(recovery, order.Record.Epoch),
                 new CopyEtcdKeysPhase(recovery, order),
                 new StartStaticPodsPhase(recovery),

@@ -17,13 +17,25 @@ internal static class InPlacePreconditions
     /// <returns>Null if the restore may proceed.</returns>
     public static CpctlException? Objection(InPlaceObservations situation) =>
         OtherCluster(situation)
-        ?? Rotating(situation)
-        ?? LostKeys(situation)
+        ?? KeyObjection(situation.Signers, situation.BackupSigners, situation.Content)
         ?? Newer(situation)
         ?? NotHere(situation)
         ?? WithoutKms(situation)
         ?? NoRoom(situation)
         ?? NoRoomForState(situation);
+
+    public static CpctlException? KeyObjection(SignerSet signers, SignerSet ofBackup, InPlaceBackupContent content) =>
+        Rotating(signers) ?? LostKeys(signers, ofBackup, content);
+
+    /// <summary>A leaving node is still a voter for a while, but its agent stops the API server for good.</summary>
+    public static CpctlException? NodeObjection(ControlPlaneNode? own) =>
+        own?.Spec is { Leave: true } or { Role: NodeRoles.Worker } or { DesiredRole: NodeRoles.Worker }
+            ? Refused(
+                "this node is leaving the control plane",
+                "no API server would run after the restore",
+                "Run the command on a control-plane node that stays."
+            )
+            : null;
 
     private static CpctlException? OtherCluster(InPlaceObservations situation) =>
         situation.Manifest.Cluster.Id == situation.ClusterId
@@ -34,8 +46,8 @@ internal static class InPlacePreconditions
                 "Use a bundle of this cluster; `cpctl backup list` lists them."
             );
 
-    private static CpctlException? Rotating(InPlaceObservations situation) =>
-        situation.Signers.Encryption is { Next: null, Retired: [] }
+    private static CpctlException? Rotating(SignerSet signers) =>
+        signers.Encryption is { Next: null, Retired: [] }
             ? null
             : Refused(
                 "the encryption key is being rotated",
@@ -43,22 +55,22 @@ internal static class InPlacePreconditions
                 "Wait until the rotation is complete (`cpctl status` shows it), then run the same command again."
             );
 
-    private static CpctlException? LostKeys(InPlaceObservations situation)
+    private static CpctlException? LostKeys(SignerSet signers, SignerSet ofBackup, InPlaceBackupContent content)
     {
-        if (situation.Content.Unreadable > 0)
+        if (content.Unreadable > 0)
         {
             return Refused(
                 "objects in the backup use an encryption key that has been rotated since",
                 string.Create(
                     CultureInfo.InvariantCulture,
-                    $"{situation.Content.Unreadable} of them are encrypted with {situation.Content.ForeignKey}, "
-                        + $"and API servers now use {situation.Signers.Encryption.Active.Name}"
+                    $"{content.Unreadable} of them are encrypted with {content.ForeignKey}, "
+                        + $"and API servers now use {signers.Encryption.Active.Name}"
                 ),
                 "Restore on a new machine: `cpctl restore` without --in-place also restores the keys of the backup."
             );
         }
 
-        return Accepted(situation.Signers.ServiceAccounts).Contains(situation.BackupSigners.ServiceAccounts.Active.PublicKeyPem().Trim())
+        return Accepted(signers.ServiceAccounts).Contains(ofBackup.ServiceAccounts.Active.PublicKeyPem().Trim())
             ? null
             : Refused(
                 "the service-account key has been rotated since the backup",

@@ -111,7 +111,7 @@ public sealed class InPlaceRestore(BackupOpenDependencies access, IUserDialog di
         var sequence = new InPlacePhaseSequence(_services, cri, etcd, node);
         return await dialog.ShowAsync(
             InPlacePhaseNames.All,
-            progress => sequence.RunAsync(order, backup, progress, cancellationToken),
+            progress => sequence.RunAsync(order, backup, token => reader.RecheckAsync(backup, content, token), progress, cancellationToken),
             cancellationToken
         );
     }

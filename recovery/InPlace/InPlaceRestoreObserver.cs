@@ -69,6 +69,37 @@ internal sealed class InPlaceRestoreObserver(NodeServices services, NodeEtcdAcce
         }
     }
 
+    /// <summary>Checks again what may have changed while a restore waited for the grant, or was interrupted.</summary>
+    /// <exception cref="CpctlException">Exit code 3: a key was rotated, or this node is leaving. Exit code 4: etcd does not answer.</exception>
+    public async Task RecheckAsync(OpenedBackup backup, InPlaceBackupContent content, CancellationToken cancellationToken)
+    {
+        var signers = Signers();
+        if (content.ActiveKey != signers.Encryption.Active.Name)
+            content = await ContentAsync(backup, cancellationToken);
+        var objection = InPlacePreconditions.KeyObjection(signers, backup.Bundle.Signers, content)
+            ?? InPlacePreconditions.NodeObjection(await OwnNodeAsync(cancellationToken));
+        if (objection is not null)
+        {
+            var remedy = $"First run `cpctl restore --in-place --abort`. {objection.Remedy}";
+            throw new CpctlException(ExitCode.Refused, objection.What, objection.Why, remedy);
+        }
+    }
+
+    private async Task<ControlPlaneNode?> OwnNodeAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            var member = etcd.Pool.At(EtcdUrls.Client(node.Ip));
+            return await member.GetAsync(WellKnownEtcdKeys.ControlPlaneNodes + node.Name, cancellationToken) is { } stored
+                ? JsonSerializer.Deserialize(stored.Value.Span, ApiJson.Default.ControlPlaneNode)
+                : null;
+        }
+        catch (EtcdException e)
+        {
+            throw new CpctlException(ExitCode.Unreachable, "the state of etcd can't be read", e.Message, "Run the same command again.", e);
+        }
+    }
+
     private async Task<(InPlaceObservations Situation, InPlacePlan Plan)> SituationAsync(
         OpenedBackup backup,
         InPlaceBackupContent content,
@@ -92,6 +123,8 @@ internal sealed class InPlaceRestoreObserver(NodeServices services, NodeEtcdAcce
             .ToList();
         if (InPlaceEndpointValidator.Objection(node.Endpoint, node.Name, nodes) is { } objection)
             throw objection;
+        if (InPlacePreconditions.NodeObjection(nodes.Find(one => one.Metadata.Name == node.Name)) is { } leaving)
+            throw leaving;
         var revision = Math.Max(status.Revision, stored.ModRevision);
         var situation = new InPlaceObservations
         {

@@ -14,7 +14,8 @@ namespace Cpctl.Recovery.InPlace.Phases;
 /// The phase of an in-place restore that shuts the old etcd cluster down. It first removes the other members, so that this node's data
 /// holds every acknowledged write. It then saves the keys that the restore does not roll back, and stops this node's member.
 /// </summary>
-internal sealed class StopOldEtcdPhase(RecoveryContext recovery, EtcdClientPool pool) : IPhase
+/// <param name="recheck">Throws if the restore is no longer safe.</param>
+internal sealed class StopOldEtcdPhase(RecoveryContext recovery, EtcdClientPool pool, Func<CancellationToken, Task> recheck) : IPhase
 {
     private const string Remedy =
         "Run the same command again, or abort with `cpctl restore --in-place --abort`: "
@@ -54,6 +55,8 @@ internal sealed class StopOldEtcdPhase(RecoveryContext recovery, EtcdClientPool 
 
     private async Task ShrinkAsync(ComponentStopper stop, IPhaseProgress progress, CancellationToken cancellationToken)
     {
+        await recheck(cancellationToken);
+
         // Stop the agent and the operator first, because they would add etcd members and manifests back.
         await stop.RunAsync([ComponentNames.Agent, ComponentNames.Operator], progress, cancellationToken);
         await CloseAsync(progress, cancellationToken);
