@@ -21,6 +21,8 @@ internal sealed class Administrator(World world)
     /// <summary>What <see cref="RotateAsync"/> accepts.</summary>
     public static IReadOnlyList<string> Keys { get; } = ["cluster", "etcd", "front-proxy", "service-account", "encryption"];
 
+    public Backups Backups { get; } = new(world);
+
     /// <summary>Creates the machines and the cluster, and waits until its status is Ready.</summary>
     /// <exception cref="InvalidOperationException">The installation failed.</exception>
     public Task InstallAsync(ClusterShape shape) => _installer.InstallAsync(shape);

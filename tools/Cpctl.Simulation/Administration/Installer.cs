@@ -48,6 +48,10 @@ internal sealed class Installer(World world)
             (await Shell.KubectlAsync(first, (api, token) => api.CreateAsync(ResourceTypes.NodePools, pool, token))).Require(name);
         }
 
+        // A restore keeps cpctl's own Secrets, so only a user's can come back with an old key.
+        var secret = new Secret { Metadata = { Namespace = "default", Name = "password" } };
+        (await Shell.KubectlAsync(first, (api, token) => api.CreateAsync(ResourceTypes.Secrets, secret, token))).Require("a Secret");
+
         for (var count = 1; count < shape.ControlPlanes; count++)
             await RequireJoinAsync(AddMachine("cp"), null);
         var workers = Enumerable.Repeat(WorkerPool, shape.Workers).Concat(Enumerable.Repeat(SparePool, shape.Spares));

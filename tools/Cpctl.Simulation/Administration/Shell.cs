@@ -23,8 +23,11 @@ internal static class Shell
 
     /// <summary>Runs a real cpctl command.</summary>
     public static Task<Outcome> CpctlAsync(Machine? machine, params string[] arguments) =>
-        RunAsync(machine, $"cpctl-{arguments[0]}", arguments[0] is "bootstrap" or "join" ? InstallLimit : CommandLimit, (services, token) =>
-            CommandLineRunner.RunAsync(arguments, services, token)
+        RunAsync(
+            machine,
+            $"cpctl-{arguments[0]}",
+            arguments[0] is "bootstrap" or "join" or "restore" ? InstallLimit : CommandLimit,
+            (services, token) => CommandLineRunner.RunAsync(arguments, services, token)
         );
 
     /// <summary>Uses the API with the machine's admin.conf, as kubectl does.</summary>

@@ -19,10 +19,12 @@ internal sealed class EtcdCluster
     private TaskCompletionSource? _next;
     private ulong _otherEntries;
 
-    public EtcdCluster(World world)
+    public EtcdCluster(World world, ulong? id = null, KeyStore? restored = null)
     {
         World = world;
-        Id = NewId();
+        (Id, Store) = (id ?? NewId(), restored ?? new());
+        RestoredRevision = Store.Compacted;
+        world.Part<EtcdClusters>().All.Add(this);
         Store.Changed += _ => Signal();
         _ = world.Clock.CreateTimer(_ => Tick(), null, Second, Second);
     }
@@ -31,7 +33,10 @@ internal sealed class EtcdCluster
 
     public ulong Id { get; }
 
-    public KeyStore Store { get; } = new();
+    public KeyStore Store { get; }
+
+    /// <summary>The revision at which a restored cluster began; zero for any other.</summary>
+    public long RestoredRevision { get; }
 
     public IReadOnlyList<MemberEntry> Members => _members;
 
@@ -50,7 +55,7 @@ internal sealed class EtcdCluster
 
     public ulong Term { get; private set; } = 1;
 
-    public RaftState Committed => new(Store.Revision, (ulong)Store.Revision + _otherEntries, Term, _listed, Version);
+    public RaftState Committed => new(Store.Revision, (ulong)(Store.Revision - RestoredRevision) + _otherEntries, Term, _listed, Version);
 
     public MemberEntry? Leader
     {
@@ -80,11 +85,11 @@ internal sealed class EtcdCluster
     /// <summary>etcd hashes a random token or the time. The seed decides here, because the product sorts by id.</summary>
     public ulong NewId() => (ulong)World.Random.NextInt64(1, long.MaxValue) << 1;
 
-    public MemberEntry Add(string peerUrl, bool isLearner)
+    public MemberEntry Add(string peerUrl, bool isLearner, ulong? id = null)
     {
         var machine = World.Machines.Find(one => one.Address.ToString() == new Uri(peerUrl).Host);
         _members.Add(
-            new MemberEntry(this, NewId())
+            new MemberEntry(this, id ?? NewId())
             {
                 PeerUrl = peerUrl,
                 IsLearner = isLearner,

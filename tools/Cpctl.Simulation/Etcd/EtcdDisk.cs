@@ -1,10 +1,12 @@
 using System.Buffers.Binary;
+using System.Security.Cryptography;
 using System.Text;
 using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Launch;
 using Cpctl.Etcd.Restoration;
 using Google.Protobuf;
 using Microsoft.Win32.SafeHandles;
+using Mvccpb;
 
 namespace Cpctl.Simulation.Etcd;
 
@@ -39,14 +41,51 @@ internal sealed class EtcdDisk : IDisposable
     /// <summary>The last raft entry that the directory had when it was opened.</summary>
     public ulong IndexAtStart { get; }
 
+    /// <summary>Reads the keys of a directory that a restore has built.</summary>
+    public static KeyStore Load(string directory)
+    {
+        using var file = new FileByteSource(new DataDirectoryValidator(directory).Database);
+        List<KeyValue> pairs = [];
+        SnapshotKeyReader.VisitEntries(file, (_, value, _, _) => pairs.Add(KeyValue.Parser.ParseFrom(value)), CancellationToken.None);
+        return KeyStore.Restored(
+            SnapshotFileInspector.ReadDatabase(file, CancellationToken.None).CompactRevision,
+            pairs.Select(one => new StoredValue(
+                one.Key.ToStringUtf8(),
+                [.. one.Value],
+                one.CreateRevision,
+                one.ModRevision,
+                one.Version,
+                one.Lease
+            ))
+        );
+    }
+
     public void Save(RaftState state)
+    {
+        var image = Image(state);
+        RandomAccess.SetLength(_database, image.Length);
+        RandomAccess.Write(_database, image, 0);
+    }
+
+    /// <summary>Returns the database and its SHA-256, as etcd sends them.</summary>
+    public byte[] Snapshot(RaftState state)
+    {
+        var image = Image(state);
+        return [.. image, .. SHA256.HashData(image)];
+    }
+
+    public void Dispose() => _database.Dispose();
+
+    private Span<byte> Image(RaftState state)
     {
         using var image = new MemoryStream();
         var bolt = new BoltWriter(image, 4096);
         bolt.Bucket("key"u8);
         var values = state.Index == 0 ? [] : _store.Between("", KeyRequests.EndOfKeys, state.Revision);
-        foreach (var value in values.OrderBy(value => value.ModRevision))
-            bolt.Add(new RevisionKey(value.ModRevision, 0, IsDeletion: false).ToBytes(), KeyRequests.ToPair(value).ToByteArray());
+
+        // All restored keys have the same revision, so their position tells them apart.
+        foreach (var (position, value) in values.OrderBy(value => value.ModRevision).Index())
+            bolt.Add(new RevisionKey(value.ModRevision, position, IsDeletion: false).ToBytes(), KeyRequests.ToPair(value).ToByteArray());
 
         bolt.Bucket("members"u8);
         foreach (var member in state.Members.OrderBy(member => $"{member.ID:x}", StringComparer.Ordinal))
@@ -65,11 +104,8 @@ internal sealed class EtcdDisk : IDisposable
         bolt.Bucket(EtcdMetaBucketKeys.Bucket);
         bolt.Add(EtcdMetaBucketKeys.ConsistentIndex, index);
         bolt.Finish();
-        RandomAccess.SetLength(_database, image.Length);
-        RandomAccess.Write(_database, image.GetBuffer().AsSpan(0, (int)image.Length), 0);
+        return image.GetBuffer().AsSpan(0, (int)image.Length);
     }
-
-    public void Dispose() => _database.Dispose();
 
     private static ulong ReadIndex(string path)
     {

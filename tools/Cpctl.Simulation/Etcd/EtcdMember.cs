@@ -207,6 +207,11 @@ internal sealed class EtcdMember(SimulatedProcess process, EtcdSettings settings
                 await foreach (var answer in KeyRequests.WatchAsync(this, watch, cancellationToken))
                     yield return answer;
             }
+            else if (request is SnapshotRequest)
+            {
+                foreach (var part in disk.Snapshot(Applied).Chunk(32 << 10))
+                    yield return new SnapshotResponse { Blob = UnsafeByteOperations.UnsafeWrap(part) };
+            }
             else
             {
                 yield return request is LeaseKeepAliveRequest

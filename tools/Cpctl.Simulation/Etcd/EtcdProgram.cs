@@ -75,7 +75,7 @@ internal static class EtcdProgram
 
         var owner = WalMetadata.TryRead(settings.DataDirectory);
         var (entry, problem) =
-            owner is not null ? Remember(world, owner)
+            owner is not null ? Remember(world, owner, settings)
             : settings.IsNew ? Create(world, settings)
             : Join(world, settings);
         if (entry is null)
@@ -101,13 +101,19 @@ internal static class EtcdProgram
     }
 
     /// <summary>A directory with a log says which member it is, and etcd ignores the initial-cluster flags.</summary>
-    private static (MemberEntry? Entry, string Problem) Remember(World world, WalMetadata owner)
+    private static (MemberEntry? Entry, string Problem) Remember(World world, WalMetadata owner, EtcdSettings settings)
     {
         var cluster = world.Part<EtcdClusters>().All.Find(one => one.Id == owner.ClusterId);
-        if (cluster?.Members.Concat(cluster.Removed).FirstOrDefault(one => one.Id == owner.MemberId) is { Running: null } entry)
+        if (cluster is null)
+        {
+            cluster = new EtcdCluster(world, owner.ClusterId, EtcdDisk.Load(settings.DataDirectory));
+            cluster.Add(settings.PeerUrl, isLearner: false, owner.MemberId);
+        }
+
+        if (cluster.Members.Concat(cluster.Removed).FirstOrDefault(one => one.Id == owner.MemberId) is { Running: null } entry)
             return (entry, "");
 
-        world.Violate("not modelled", "etcd starts on restored data, or on a copy of a running member's data");
+        world.Violate("not modelled", "etcd starts on a copy of a running member's data");
         return (null, "not modelled");
     }
 
@@ -116,9 +122,7 @@ internal static class EtcdProgram
         if (settings.InitialPeers.Count != 1)
             world.Violate("not modelled", "a new etcd cluster has several members");
 
-        var cluster = new EtcdCluster(world);
-        world.Part<EtcdClusters>().All.Add(cluster);
-        return (cluster.Add(settings.PeerUrl, isLearner: false), "");
+        return (new EtcdCluster(world).Add(settings.PeerUrl, isLearner: false), "");
     }
 
     /// <summary>A joining member asks a peer for the member list, which must have exactly the URLs of --initial-cluster.</summary>

@@ -17,6 +17,19 @@ internal sealed class KeyStore
     /// <summary>The size of the current keys and of their history.</summary>
     public long Bytes { get; private set; }
 
+    public static KeyStore Restored(long revision, IEnumerable<StoredValue> values)
+    {
+        var store = new KeyStore { Revision = revision, Compacted = revision };
+        foreach (var value in values)
+        {
+            store._values.Add(value.Key, value);
+            store._keys.Add(value.Key);
+            store.Bytes += value.Value.Length;
+        }
+
+        return store;
+    }
+
     public static bool IsBetween(string key, string first, string end) =>
         string.CompareOrdinal(key, first) >= 0 && string.CompareOrdinal(key, end) < 0;
 

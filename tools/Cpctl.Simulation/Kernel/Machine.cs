@@ -12,6 +12,8 @@ internal sealed class Machine(World world, string name, IPAddress address)
     /// <summary>Raised when the machine has been switched on. Its handlers start what systemd would.</summary>
     public Action<Machine>? Booted { get; set; }
 
+    public Action<SimulatedProcess>? Started { get; set; }
+
     public World World => world;
 
     public string Name => name;
@@ -61,6 +63,7 @@ internal sealed class Machine(World world, string name, IPAddress address)
         var process = new SimulatedProcess(this, processName, link.FullName);
         Processes.Add(process);
         process.Begin(run);
+        Started?.Invoke(process);
         return process;
     }
 

@@ -33,7 +33,7 @@ internal sealed class Actions(Truth truth, Administrator administrator, ProofRul
         "update-systems",
     ];
 
-    public static IReadOnlyList<string> Kinds { get; } = [.. Drawn, .. Sequels, .. NeverDrawn];
+    public static IReadOnlyList<string> Kinds { get; } = [.. Drawn, .. Sequels, .. NeverDrawn, "backup", "restore"];
 
     public async Task DoAsync(StoryEvent action, Machine machine)
     {
@@ -63,6 +63,8 @@ internal sealed class Actions(Truth truth, Administrator administrator, ProofRul
             "defragment" => administrator.DefragmentAsync(machine),
             "repair-etcd" => DivergeAndRepairAsync(machine),
             "assign-pool" => administrator.AssignPoolAsync(machine),
+            "backup" => administrator.Backups.CreateAsync(machine),
+            "restore" => administrator.Backups.RestoreAsync(machine, action.What),
             _ => Task.FromResult($"leaves {action.Kind} out"),
         };
         truth.World.Say("administrator", await doing);

@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract.Configuration;
+using Cpctl.Simulation.Administration;
 using Cpctl.Simulation.Etcd;
 using Cpctl.Simulation.Kernel;
 using Cpctl.Simulation.Kubernetes;
@@ -118,7 +119,8 @@ internal sealed class Faults(Truth truth)
     private static SimulatedProcess? Victim(StoryEvent fault, Machine machine)
     {
         var processes = Truth.Running(machine, fault.What).Select(one => one.Process);
-        return fault.What == ComponentNames.Kubelet ? machine.Processes.Find(process => process.Name == ComponentNames.Kubelet)
+        return fault.What is ComponentNames.Kubelet or Backups.Create or Backups.Restore
+                ? machine.Processes.Find(process => process.Name == fault.What)
             : fault.After == Aim.PodStart ? processes.LastOrDefault()
             : processes.FirstOrDefault();
     }

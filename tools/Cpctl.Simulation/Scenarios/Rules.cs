@@ -14,6 +14,7 @@ internal sealed class Rules(Truth truth, Faults faults, Aim aim)
     private readonly HealthRule _health = new(truth);
     private readonly KeyRule _keys = new(truth);
     private readonly VoterRule _voters = new(truth, faults);
+    private readonly RestoreRule _restores = new(truth);
     private readonly long _realTimers = Timer.ActiveCount;
     private int _watched;
     private int _seconds;
@@ -49,6 +50,7 @@ internal sealed class Rules(Truth truth, Faults faults, Aim aim)
         if (!IsInstalled)
             return;
 
+        _restores.Check();
         Quorum.Check();
         Proof.Check();
         Trial.Check();
@@ -66,6 +68,7 @@ internal sealed class Rules(Truth truth, Faults faults, Aim aim)
     private void Watch(Machine machine)
     {
         var runtime = machine.Part<Runtime>();
+        machine.Started += process => aim.Announce(process.Name, machine);
         machine.Booted += faults.KeepOff;
         runtime.Started += container =>
         {

@@ -74,6 +74,7 @@ internal sealed class Settling(Truth truth, Faults faults, Administrator adminis
         if (!faults.MajoritySurvives())
             return MajorityLost;
 
+        await administrator.Backups.FinishAsync();
         await administrator.RepairAsync();
         var (began, remedied, remedies) = (truth.Now, truth.Now, 0);
         _writesSeen = truth.World.Part<ApiRequests>().Writes.Count;

@@ -91,7 +91,7 @@ internal sealed record StoryEvent(double At, string Kind)
     /// <summary>Chooses among the machines that qualify, modulo their number.</summary>
     public int Pick { get; init; }
 
-    /// <summary>One of <see cref="Aim.Moments"/> to wait for; empty for none.</summary>
+    /// <summary>One of <see cref="Aim.Moments"/>, or the name of a process whose start to wait for; empty for none.</summary>
     public string After { get; init; } = "";
 
     /// <summary>How many seconds a fault lasts.</summary>

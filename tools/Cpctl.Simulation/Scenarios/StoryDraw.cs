@@ -66,6 +66,9 @@ internal sealed class StoryDraw(int seed)
         foreach (var kind in Faults.Rare.Concat(["no-start", "no-writes"]).Where(_ => _random.Next(6) == 0))
             events.Add(DrawFault(kind, Between(0, seconds * 0.6), OneOf("", OneOf(moments)), ""));
 
+        for (var count = OneOf(0, 0, 0, 1, 1, 2); count > 0; count--)
+            events.AddRange(DrawRestore(Between(30, seconds * 0.9), faults));
+
         return new(seed, shape, seconds, deadReturn, [.. events.Where(one => one.At <= seconds).OrderBy(one => one.At)]);
     }
 
@@ -101,6 +104,35 @@ internal sealed class StoryDraw(int seed)
             {
                 On = after.Length > 0 ? OneOf("same", "other", "other") : OneOf(targets),
                 Pick = _random.Next(6),
+            };
+    }
+
+    /// <summary>Draws a backup, a restore, and faults that wait for their commands, which are too short to be met by chance.</summary>
+    private IEnumerable<StoryEvent> DrawRestore(double at, string[] faults)
+    {
+        var backup = new StoryEvent(Between(1, at - 10), "backup") { Pick = _random.Next(6) };
+        yield return backup;
+        yield return new(at, "restore")
+        {
+            What = OneOf("", "later", "abort"),
+            On = OneOf("control-plane", "leader", "gate", "canary"),
+            Pick = _random.Next(6),
+        };
+        if (OneOf(true, false))
+            yield return Crash(backup.At, Backups.Create, mostWrites: 3);
+        for (var count = _random.Next(4); count > 0; count--)
+            yield return Crash(at, Backups.Restore, OneOf(20, 60, 150));
+        for (var count = _random.Next(3); count > 0; count--)
+            yield return DrawFault(OneOf(faults), at, OneOf(Aim.MemberChange, Aim.EtcdStop), OneOf(Programs));
+
+        StoryEvent Crash(double start, string command, int mostWrites) =>
+            new(Math.Floor(start - 1), "crash")
+            {
+                What = command,
+                On = "same",
+                After = command,
+                For = 60,
+                Amount = 1 + _random.Next(mostWrites),
             };
     }
 

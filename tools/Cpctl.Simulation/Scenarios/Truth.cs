@@ -20,12 +20,14 @@ internal sealed class Truth(World world)
     private static readonly IPAddress VirtualIP = IPAddress.Parse(Installer.VirtualIP);
 
     private readonly ConditionalWeakTable<JsonObject, object> _parsed = [];
+    private Action<StoreChange>? _watchers;
+    private EtcdCluster? _restored;
 
     public World World => world;
 
     public TimeSpan Now => world.Clock.Elapsed;
 
-    public EtcdCluster EtcdCluster => world.Part<EtcdClusters>().All[0];
+    public EtcdCluster EtcdCluster => _restored ?? world.Part<EtcdClusters>().All[0];
 
     public ControlPlane ControlPlane =>
         Objects.Get(ResourceTypes.ControlPlanes.Plural, null, ControlPlane.OnlyName) is { } item
@@ -71,11 +73,23 @@ internal sealed class Truth(World world)
     public void Watch(string plural, Action<JsonObject> written)
     {
         var folder = $"/registry/{CpctlApiGroup.Group}/{plural}/";
-        EtcdCluster.Store.Changed += change =>
+        _watchers += Tell;
+        EtcdCluster.Store.Changed += Tell;
+
+        void Tell(StoreChange change)
         {
             if (change.Now is { } value && change.Key.StartsWith(folder, StringComparison.Ordinal))
                 written(StoredObject.Of(value).Item);
-        };
+        }
+    }
+
+    /// <summary>Makes a restored cluster the one that counts. Watchers see all its objects as written.</summary>
+    public void SwitchTo(EtcdCluster restored)
+    {
+        _restored = restored;
+        restored.Store.Changed += _watchers;
+        foreach (var value in restored.Store.Range(""))
+            _watchers?.Invoke(new StoreChange(value.ModRevision, value.Key, value, null));
     }
 
     public IEnumerable<Machine> WithRole(string role) => Nodes.Where(one => one.Node.Spec.Role == role).Select(one => one.Machine);

@@ -1,11 +1,12 @@
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Etcd.Membership;
+using Cpctl.Simulation.Administration;
 using Cpctl.Simulation.Etcd;
 
 namespace Cpctl.Simulation.Scenarios;
 
-/// <summary>No voter is removed unless its node left, was demoted or replaced, or its data was lost or has diverged.</summary>
+/// <summary>No voter is removed unless its node left, was demoted or replaced, its data was lost or has diverged, or for a restore.</summary>
 internal sealed class VoterRule(Truth truth, Faults faults)
 {
     private readonly HashSet<MemberEntry> _mayGo = [];
@@ -16,7 +17,8 @@ internal sealed class VoterRule(Truth truth, Faults faults)
     public void Check()
     {
         _mayGo.UnionWith(_voters.Where(one => one.HasDiverged || faults.HasWiped(one) || !Directory.Exists(Truth.DataOf(one.Machine!))));
-        foreach (var gone in _voters.Except(truth.EtcdCluster.Members).Except(_mayGo))
+        var removed = _voters.Where(one => one.RemovedAt is not null).Except(_mayGo);
+        foreach (var gone in removed.Where(one => !one.Cluster.Members.Any(other => Backups.IsRestoring(other.Machine!))))
             truth.World.Violate("voter removed", $"the voter on {gone.Machine} has its data, and its node was not told to leave");
         _voters = [.. truth.EtcdCluster.Voters.Where(one => one.Name != MembershipRequests.BootstrapName)];
     }
