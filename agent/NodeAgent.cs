@@ -79,7 +79,9 @@ public static class NodeAgent
         using var endpoint = new LocalApiProxy(
             ComponentPorts.LocalEndpoint,
             () =>
-                hasLeft || File.Exists(options.Paths.FirstMachineFile) ? [] : ApiServerList.Complete(discovery.AddTo(servers.Read()), node),
+                hasLeft || File.Exists(options.Paths.FirstMachineFile)
+                    ? []
+                    : FirstNodeIsolation.Allowed(options.Paths, ApiServerList.Complete(discovery.AddTo(servers.Read()), node)),
             probe.IsReadyAsync,
             options.Time,
             logger

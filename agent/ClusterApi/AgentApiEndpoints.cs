@@ -1,3 +1,4 @@
+using Cpctl.Agent.Endpoint;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Etcd.Membership;
@@ -23,7 +24,7 @@ internal static class AgentApiEndpoints
             .. node.Role == NodeRole.ControlPlane ? access.Endpoints : [],
             new Uri($"https://127.0.0.1:{ComponentPorts.LocalEndpoint}"),
             .. access.Endpoints,
-            new Uri($"https://{node.Endpoint}"),
+            .. FirstNodeIsolation.Fallback(paths, node),
             .. successor is null ? Array.Empty<Uri>() : [new Uri($"https://{successor.ApiEndpoint}")],
         ];
         return access.WithEndpoints([.. all.Distinct()]);

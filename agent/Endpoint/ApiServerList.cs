@@ -13,7 +13,7 @@ internal static class ApiServerList
     private const string Header = "# Written by cpctl's agent: where the local endpoint finds API servers.\n";
 
     /// <summary>The URL of this node's API server. Port 6443 is redirected to the port on which it listens.</summary>
-    private static readonly Uri Own = new($"https://127.0.0.1:{ComponentPorts.ApiServer}");
+    public static readonly Uri Own = new($"https://127.0.0.1:{ComponentPorts.ApiServer}");
 
     /// <summary>
     /// The cluster's API servers, followed by the cluster's shared API endpoint. The servers are derived from the etcd members, because

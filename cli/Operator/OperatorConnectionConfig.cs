@@ -1,3 +1,4 @@
+using Cpctl.Agent.Endpoint;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.KubeClient.Access;
 using Cpctl.NodeLocal;
@@ -16,7 +17,7 @@ internal static class OperatorConnectionConfig
         return access.WithEndpoints([
             .. access.Endpoints,
             new Uri($"https://127.0.0.1:{ComponentPorts.LocalEndpoint}"),
-            new Uri($"https://{identity.Endpoint}"),
+            .. FirstNodeIsolation.Fallback(paths, identity),
         ]);
     }
 }

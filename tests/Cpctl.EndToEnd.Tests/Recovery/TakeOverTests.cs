@@ -41,6 +41,7 @@ public sealed class TakeOverTests(FreshNodes nodes)
             // Whatever is interrupted, the old cluster serves until the restored one does.
             await heir.KillAtAsync("bootstrap", "agent", Command);
             await old[1].KubectlAsync("get configmap lost");
+            Assert.Empty(await old[1].KubectlAsync("get node heir --ignore-not-found"));
             await heir.KillAtAsync("bootstrap", "take-over", Command);
 
             var started = TimeProvider.System.GetTimestamp();
