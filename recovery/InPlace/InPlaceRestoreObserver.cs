@@ -70,7 +70,7 @@ internal sealed class InPlaceRestoreObserver(NodeServices services, NodeEtcdAcce
     }
 
     /// <summary>Checks again what may have changed while a restore waited for the grant, or was interrupted.</summary>
-    /// <exception cref="CpctlException">Exit code 3: a key was rotated, or this node is leaving. Exit code 4: etcd does not answer.</exception>
+    /// <exception cref="CpctlException">Exit code 3: a key was rotated, or this node is leaving; 4: etcd does not answer.</exception>
     public async Task RecheckAsync(OpenedBackup backup, InPlaceBackupContent content, CancellationToken cancellationToken)
     {
         var signers = Signers();

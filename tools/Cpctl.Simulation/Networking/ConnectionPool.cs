@@ -32,11 +32,10 @@ internal sealed class ConnectionPool(SimulatedProcess client, SocketsHttpHandler
 
         using var limit = new TimeoutToken(ConnectTimeout, client.Time, cancellationToken);
         var (route, error) = await Route.OpenAsync(client, host, port, limit.Token);
+        if (cancellationToken.IsCancellationRequested)
+            return (null, new OperationCanceledException(cancellationToken));
         if (error == SocketError.OperationAborted)
-            return (
-                null,
-                cancellationToken.IsCancellationRequested ? new OperationCanceledException(cancellationToken) : TimedOut(ConnectTimeout)
-            );
+            return (null, TimedOut(ConnectTimeout));
         if (route is null)
         {
             var cause = new SocketException((int)error);

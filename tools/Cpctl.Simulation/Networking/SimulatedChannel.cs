@@ -58,8 +58,10 @@ internal sealed class SimulatedChannel(SimulatedProcess client, Uri address, Soc
             var calling = call(connection, limit.Token);
             await ((Task)calling).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             failure = calling.IsCanceled ? new OperationCanceledException() : calling.Exception?.InnerException;
+            if (failure is null)
+                return Task.FromResult(await calling);
             if (failure is not (OperationCanceledException or IOException))
-                return calling;
+                return Task.FromException<T>(failure);
         }
 
         var status =

@@ -25,7 +25,7 @@ internal sealed class SimulatedHandler(SimulatedProcess client, SocketsHttpHandl
             var exchange = ExchangeAsync(connection, request, limit.Token);
             await ((Task)exchange).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (exchange.IsCompletedSuccessfully)
-                return exchange;
+                return Task.FromResult(await exchange);
             failure = exchange.Exception?.InnerException ?? new OperationCanceledException();
         }
 

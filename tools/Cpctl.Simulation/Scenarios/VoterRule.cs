@@ -6,7 +6,7 @@ using Cpctl.Simulation.Etcd;
 
 namespace Cpctl.Simulation.Scenarios;
 
-/// <summary>No voter is removed unless its node left, was demoted or replaced, its data was lost or has diverged, or for a restore.</summary>
+/// <summary>A voter is removed only for a restore, for lost or diverged data, or if its node left, was demoted or replaced.</summary>
 internal sealed class VoterRule(Truth truth, Faults faults)
 {
     private readonly HashSet<MemberEntry> _mayGo = [];
