@@ -21,6 +21,8 @@ internal sealed class ClusterKeysPhase(JoinContext joining) : IPhase
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(2);
 
+    private Guid _publishedId;
+
     public string Name => JoinPhaseNames.Signers;
 
     public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
@@ -37,7 +39,13 @@ internal sealed class ClusterKeysPhase(JoinContext joining) : IPhase
         await CheckKmsAsync(progress, cancellationToken);
         var endpoint = joining.ControlPlane.Spec.ControlPlaneEndpoint ?? joining.Input.Endpoint;
         var node = await WithSecondAddressAsync(progress, cancellationToken);
-        joining.Identity = LocalNodeIdentity.Of(node, joining.Input.Role, await ClusterIdAsync(cancellationToken), endpoint, joining.Paths);
+        joining.Identity = LocalNodeIdentity.Of(
+            node,
+            joining.Input.Role,
+            joining.Signers?.ClusterId ?? _publishedId,
+            endpoint,
+            joining.Paths
+        );
         joining.Identity.Save(joining.Paths);
         if (joining.Signers is { } signers)
             Keep(signers);
@@ -134,7 +142,7 @@ internal sealed class ClusterKeysPhase(JoinContext joining) : IPhase
         }
         joining.ControlPlane = EffectiveSpec.Proven(controlPlane).WithEndpointInUse();
         if (joining.IsWorker)
-            return null;
+            return await MissingIdAsync(cancellationToken);
         using var key = SealingKey.LoadOrCreate(joining.Staging.Paths);
         joining.Signers = SignerSet.TryLoad(joining.Paths)
             ?? await new SignersSecretStore(joining.Api).TryOpenAsync(joining.Input.Node.Name, key, joining.Authority, cancellationToken);
@@ -144,19 +152,13 @@ internal sealed class ClusterKeysPhase(JoinContext joining) : IPhase
         return joining.Signers is null ? "the operator has not sealed the signers to this node yet" : null;
     }
 
-    private async Task<Guid> ClusterIdAsync(CancellationToken cancellationToken)
+    /// <summary>Reads the cluster's id. In an adopted cluster, the operator publishes it some time after its start.</summary>
+    private async Task<string?> MissingIdAsync(CancellationToken cancellationToken)
     {
-        if (joining.Signers is { } signers)
-            return signers.ClusterId;
         var info = await joining.Api.TryGetAsync(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name, cancellationToken);
-        return Guid.TryParse(info?.Data?.GetValueOrDefault("clusterId"), out var id)
-            ? id
-            : throw new CpctlException(
-                ExitCode.Failed,
-                "the cluster does not publish its identity",
-                "ConfigMap kube-public/cluster-info has no clusterId",
-                "Restore it on a control-plane node (`cpctl bootstrap` writes it), then run the same command again."
-            );
+        return Guid.TryParse(info?.Data?.GetValueOrDefault("clusterId"), out _publishedId)
+            ? null
+            : "the operator has not written clusterId to ConfigMap kube-public/cluster-info yet";
     }
 
     private void Keep(SignerSet signers)
