@@ -84,12 +84,16 @@ internal sealed class MembershipRound(
         view = view with { SetByHand = ManualEtcdChangesRule.Of(view, requests, await _downgrade.ObserveAsync(view, cancellationToken)) };
         var clock = _history.Observe(view, requests);
         var step = MembershipPlanner.Next(view, requests, clock, limits);
-        if (step is MembershipStep.AddLearner)
+        if (step is MembershipStep.AddLearner && _promotedAt is { } promoted)
         {
             await _reporter.StatusAsync(view, step, controlPlane, nodes, cancellationToken);
-            if (_promotedAt is { } promoted && time.GetElapsedTime(promoted) < AfterPromotion)
+            if (time.GetElapsedTime(promoted) < AfterPromotion)
                 return MembershipReconcileResult.Pending;
+            _promotedAt = null;
+        }
 
+        if (step is MembershipStep.AddLearner)
+        {
             // Compare the members' data, then observe them again: the comparison can take minutes, and a member may go down meanwhile.
             var differing = await DifferingAsync(view, cancellationToken) is { Count: > 0 } found ? found : view.Differing;
             view = (await _observer.ObserveAsync(view.ClientUrls, cancellationToken)) with
