@@ -15,10 +15,10 @@ public sealed class PartResultsTests : IDisposable
     public void Due_InTheNextRun_LeavesOutWhatPassedOnTheCommitAndBeginsWithEarlierFailures()
     {
         var first = new PartResults(FilePath);
-        first.Record("failed-now", new("new", Passed: 1, Failed: 1, Flaky: 0, Seconds: 9));
-        first.Record("passed-now", new("new", Passed: 2, Failed: 0, Flaky: 1, Seconds: 9));
-        first.Record("passed-before", new("old", Passed: 2, Failed: 0, Flaky: 0, Seconds: 9));
-        first.Record("failed-before", new("old", Passed: 0, Failed: 2, Flaky: 0, Seconds: 9));
+        first.Record("failed-now", new("new", Passed: 1, Failed: 1, Seconds: 9));
+        first.Record("passed-now", new("new", Passed: 2, Failed: 0, Seconds: 9));
+        first.Record("passed-before", new("old", Passed: 2, Failed: 0, Seconds: 9));
+        first.Record("failed-before", new("old", Passed: 0, Failed: 2, Seconds: 9));
 
         var next = new PartResults(FilePath);
 
@@ -26,7 +26,7 @@ public sealed class PartResultsTests : IDisposable
             ["failed-before", "never-ran", "passed-before", "failed-now"],
             next.Due("new", ["failed-now", "passed-now", "passed-before", "never-ran", "failed-before"])
         );
-        Assert.Equal(new("new", 2, 0, 1, 9), next.On("new", "passed-now"));
+        Assert.Equal(new("new", 2, 0, 9), next.On("new", "passed-now"));
         Assert.Null(next.On("new", "passed-before"));
     }
 

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Cpctl.Dev.Testing;
 using Cpctl.DevCluster;
+using Cpctl.DevCluster.Clusters;
 
 namespace Cpctl.Dev.Commands;
 
@@ -31,10 +32,15 @@ internal static class TestCommand
         var minutes = new Option<int?>("--minutes") { Description = "With --parts: begin no further class after this many minutes." };
         var only = new Option<string[]>("--only")
         {
-            Description = "With --parts: run only the classes whose names contain one of these.",
+            Description = "With --parts: run only the classes whose names contain one of these, in this order.",
             HelpName = "TEXT",
             AllowMultipleArgumentsPerToken = true,
         };
+        var lanes = new Option<int?>("--lanes")
+        {
+            Description = "With --parts: run up to this many classes at once, while the processors have time to spare.",
+        };
+        lanes.AcceptOnlyFromAmong([.. Enumerable.Range(1, TestClusters.MostLanes).Select(count => $"{count}")]);
         var command = new Command("test", "Run the tests. The last line is `N passed, N failed`.")
         {
             quick,
@@ -43,12 +49,13 @@ internal static class TestCommand
             parts,
             minutes,
             only,
+            lanes,
             matrix,
         };
         command.Validators.Add(result =>
         {
-            if ((result.GetResult(minutes) ?? result.GetResult(only)) is not null && !result.GetValue(parts))
-                result.AddError("--minutes and --only need --parts.");
+            if ((result.GetResult(minutes) ?? result.GetResult(only) ?? result.GetResult(lanes)) is not null && !result.GetValue(parts))
+                result.AddError("--minutes, --only and --lanes need --parts.");
         });
         command.SetAction(
             (parsed, cancellationToken) =>
@@ -57,7 +64,9 @@ internal static class TestCommand
                 if (parsed.GetValue(matrix) is { } folder)
                     return new ReleaseMatrix(folder, progress).RunAsync(cancellationToken);
                 return parsed.GetValue(parts)
-                    ? new PartsRun(parsed.GetValue(minutes), parsed.GetValue(only) ?? [], progress).RunAsync(cancellationToken)
+                    ? new PartsRun(parsed.GetValue(minutes), parsed.GetValue(only) ?? [], parsed.GetValue(lanes) ?? 1, progress).RunAsync(
+                        cancellationToken
+                    )
                     : new TestRun(parsed.GetValue(quick), parsed.GetValue(full), parsed.GetValue(soak), progress).RunAsync(
                         cancellationToken
                     );

@@ -7,6 +7,7 @@ internal sealed class PartResults(string path)
 {
     private static readonly JsonSerializerOptions Indented = new(JsonSerializerDefaults.Web) { WriteIndented = true };
 
+    private readonly Lock _gate = new();
     private readonly Dictionary<string, PartResult> _results = File.Exists(path)
         ? JsonSerializer.Deserialize<Dictionary<string, PartResult>>(File.ReadAllText(path), Indented)!
         : [];
@@ -46,13 +47,15 @@ internal sealed class PartResults(string path)
 
     public void Record(string part, PartResult result)
     {
-        _results[part] = result;
-        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
-        File.WriteAllText(path + ".new", JsonSerializer.Serialize(_results, Indented));
-        File.Move(path + ".new", path, overwrite: true);
+        lock (_gate)
+        {
+            _results[part] = result;
+            Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+            File.WriteAllText(path + ".new", JsonSerializer.Serialize(_results, Indented));
+            File.Move(path + ".new", path, overwrite: true);
+        }
     }
 }
 
 /// <summary>How the tests of one class ended.</summary>
-/// <param name="Flaky">How many of the passed tests needed a second run.</param>
-internal sealed record PartResult(string Commit, int Passed, int Failed, int Flaky, int Seconds);
+internal sealed record PartResult(string Commit, int Passed, int Failed, int Seconds);

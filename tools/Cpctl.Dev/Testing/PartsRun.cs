@@ -5,12 +5,13 @@ using Cpctl.DevCluster.Processes;
 namespace Cpctl.Dev.Testing;
 
 /// <summary>
-/// Runs the tests of the categories Full and Soak, which take many hours, one class after the other. It records each result with the
+/// Runs the tests of the categories Full and Soak, which take many hours, class by class. It records each result with the
 /// commit in a file of the repository, so that the same command continues after an interruption, also on another machine.
 /// </summary>
 /// <param name="minutes">No class begins after this time; null for no limit.</param>
-/// <param name="only">Parts of the names of the classes to run; empty for all.</param>
-internal sealed class PartsRun(int? minutes, IReadOnlyList<string> only, Progress progress)
+/// <param name="only">Parts of the names of the classes to run, in their order; empty for all.</param>
+/// <param name="lanes">How many classes may run at once.</param>
+internal sealed class PartsRun(int? minutes, IReadOnlyList<string> only, int lanes, Progress progress)
 {
     private const string ResultsFile = "tests/long-tests.json";
 
@@ -43,13 +44,15 @@ internal sealed class PartsRun(int? minutes, IReadOnlyList<string> only, Progres
                 programs[part] = program;
         }
 
-        var chosen = programs.Keys.Where(part => only.Count == 0 || only.Any(name => part.Contains(name, StringComparison.Ordinal)));
-        var due = _results.Due(commit, chosen);
-        foreach (var (index, part) in due.Index().TakeWhile(_ => minutes is null || progress.Elapsed.TotalMinutes < minutes))
-        {
-            progress.Say($"class {index + 1} of {due.Count}: {part}");
-            await RunAsync(programs[part], part, commit, environment, cancellationToken);
-        }
+        var chosen = only.DefaultIfEmpty("").SelectMany(name => programs.Keys.Where(part => part.Contains(name, StringComparison.Ordinal)));
+        var due = _results.Due(commit, chosen.Distinct(StringComparer.Ordinal));
+        progress.Say($"{due.Count} classes are due; logs: {Evidence}");
+        await new Lanes(lanes, Lanes.HasSpareCoresAsync).RunAsync(
+            due.TakeWhile(_ => minutes is null || progress.Elapsed.TotalMinutes < minutes),
+            (part, lane) =>
+                RunAsync(programs[part], part, commit, new(environment) { [TestClusters.LaneVariable] = $"{lane}" }, cancellationToken),
+            cancellationToken
+        );
 
         return Report(commit, [.. programs.Keys]);
     }
@@ -78,16 +81,15 @@ internal sealed class PartsRun(int? minutes, IReadOnlyList<string> only, Progres
     {
         var (folder, began) = (Path.Combine(Evidence, part), progress.Elapsed);
         EvidenceFolder.Renew(folder);
-        var program = new TestProgram(name, [.. LongTests, "--filter-class", part], isLive: true, folder, progress);
-        var verdict = await program.RunAsync(environment, cancellationToken);
-        var total = RunVerdict.Of([verdict]);
+        progress.Say(part);
+        var program = new TestProgram(name, [.. LongTests, "--filter-class", part], isLive: false, folder, progress);
+        var total = RunVerdict.Of([await program.RunIntoLogAsync(environment, cancellationToken)]);
 
         // A class in which no test ran has not passed.
         var failed = Math.Max(total.Failed, total.ExitCode);
-        _results.Record(
-            part,
-            new(commit, total.Passed, failed, verdict.Flaky.Sum(one => one.Tests), (int)(progress.Elapsed - began).TotalSeconds)
-        );
+        var result = new PartResult(commit, total.Passed, failed, (int)(progress.Elapsed - began).TotalSeconds);
+        _results.Record(part, result);
+        progress.Say($"{part}: {result.Passed} passed, {result.Failed} failed in {result.Seconds} s");
     }
 
     private int Report(string commit, List<string> parts)
@@ -98,8 +100,8 @@ internal sealed class PartsRun(int? minutes, IReadOnlyList<string> only, Progres
             if (_results.On(commit, part) is not { } result)
                 continue;
             results.Add(result);
-            if (result.Failed + result.Flaky > 0)
-                Console.WriteLine($"{part}: {result.Failed} failed, {result.Flaky} flaky; logs: {Path.Combine(Evidence, part)}");
+            if (result.Failed > 0)
+                Console.WriteLine($"{part}: {result.Failed} failed; logs: {Path.Combine(Evidence, part)}");
         }
 
         var due = _results.Due(commit, parts).Count;

@@ -29,7 +29,7 @@ internal sealed class TestProgram(string name, IReadOnlyList<string> options, bo
     public Action? BeforeRerun { get; set; }
 
     /// <summary>The log files of the run and the rerun, for investigating a flaky test.</summary>
-    public IReadOnlyList<string> Logs { get; } = [Path.Combine(evidence, name + ".log"), Path.Combine(evidence, name + Second + ".log")];
+    public IReadOnlyList<string> Logs => [LogOf(""), LogOf(Second)];
 
     private string Executable => Path.Combine(DevPaths.Repository, "tests", Name, "bin", "Debug", "net10.0", Name);
 
@@ -44,15 +44,21 @@ internal sealed class TestProgram(string name, IReadOnlyList<string> options, bo
     /// <summary>Runs the program, then reruns its failed tests with real processes in a new process, and thus with new fixtures.</summary>
     public async Task<ProgramVerdict> RunAsync(IReadOnlyDictionary<string, string> environment, CancellationToken cancellationToken)
     {
-        var first = await RunOnceAsync("", [], environment, cancellationToken);
+        var first = await ShowRunAsync("", [], environment, cancellationToken);
         var methods = FlakyRule.MethodsToRunAgain(first);
         if (methods.Count == 0)
             return FlakyRule.Judge(first, again: null);
         BeforeRerun?.Invoke();
         progress.Say($"{Name}: once more, from a clean start: {string.Join(", ", methods)}");
-        var again = await RunOnceAsync(Second, ["--filter-method", .. methods], environment, cancellationToken);
+        var again = await ShowRunAsync(Second, ["--filter-method", .. methods], environment, cancellationToken);
         return FlakyRule.Judge(first, again);
     }
+
+    /// <summary>Runs the program once, and prints nothing.</summary>
+    public async Task<ProgramVerdict> RunIntoLogAsync(
+        IReadOnlyDictionary<string, string> environment,
+        CancellationToken cancellationToken
+    ) => FlakyRule.Judge(await RunOnceAsync("", [], environment, cancellationToken), again: null);
 
     /// <summary>Returns the program's list of the tests that its options select.</summary>
     public async Task<string> ListAsync(IReadOnlyDictionary<string, string> environment, CancellationToken cancellationToken)
@@ -61,6 +67,22 @@ internal sealed class TestProgram(string name, IReadOnlyList<string> options, bo
         var result = await list.RunAsync(cancellationToken);
         return result.ExitCode == TestReport.NoTestsRan ? "" : result.EnsureSuccess().Output;
     }
+
+    private async Task<TestReport> ShowRunAsync(
+        string suffix,
+        IReadOnlyList<string> methods,
+        IReadOnlyDictionary<string, string> environment,
+        CancellationToken cancellationToken
+    )
+    {
+        var report = await progress.StepAsync(Name + suffix, () => RunOnceAsync(suffix, methods, environment, cancellationToken));
+        var lines = await File.ReadAllLinesAsync(LogOf(suffix), cancellationToken);
+        if (!isLive)
+            Console.WriteLine($"  {Name}{suffix}:\n  " + string.Join("\n  ", lines));
+        return report;
+    }
+
+    private string LogOf(string suffix) => Path.Combine(evidence, $"{Name}{suffix}.log");
 
     private async Task<TestReport> RunOnceAsync(
         string suffix,
@@ -88,17 +110,21 @@ internal sealed class TestProgram(string name, IReadOnlyList<string> options, bo
         ];
         if (HasLowPriority)
             (program, arguments) = ("nice", ["-n", "5", program, .. arguments]);
+        // Written line by line, so that a run that is cut off leaves its log.
+        await using var file = new StreamWriter(LogOf(suffix)) { AutoFlush = true };
+        await using var log = TextWriter.Synchronized(file);
         var run = new Command(program, arguments)
         {
             Environment = new Dictionary<string, string>(environment) { [EvidenceVariable] = Path.Combine(evidence, "nodes" + suffix) },
-            OnLine = isLive ? line => Console.WriteLine("  " + line) : null,
+            OnLine = line =>
+            {
+                log.WriteLine(line);
+                if (isLive)
+                    Console.WriteLine("  " + line);
+            },
             WorkingDirectory = DevPaths.Repository,
         };
-        var result = await progress.StepAsync(Name + suffix, () => run.RunAsync(cancellationToken));
-        var output = result.Output + result.Error;
-        if (!isLive)
-            Console.WriteLine($"  {Name}{suffix}:\n  " + output.TrimEnd().Replace("\n", "\n  ", StringComparison.Ordinal));
-        await File.WriteAllTextAsync(Path.Combine(evidence, $"{Name}{suffix}.log"), output, cancellationToken);
+        var result = await run.RunAsync(cancellationToken);
         var path = Path.Combine(evidence, report);
         return TestReport.Read(File.Exists(path) ? await File.ReadAllTextAsync(path, cancellationToken) : null, result.ExitCode);
     }

@@ -72,7 +72,9 @@ internal sealed class ContentSeed(string folder)
         try
         {
             await ImportAsync(toolchain, work, cancellationToken);
-            Directory.Move(work, seed);
+            // The test program of another lane may have been faster.
+            if (!Directory.Exists(seed))
+                Directory.Move(work, seed);
         }
         finally
         {
