@@ -18,7 +18,7 @@ internal static class DeletedControlPlaneNodeFinder
             return [];
 
         // During a rollout, target revisions differ. Use the oldest, as the missing node may not have been assigned the new one yet.
-        var revision = known.Min(node => node.Spec.TargetRevision);
+        var revision = known.Select(node => node.Spec.TargetRevision).Where(target => target > 0).DefaultIfEmpty().Min();
         return
         [
             .. (status?.Etcd?.Members ?? [])

@@ -65,16 +65,9 @@ internal sealed class JoiningNodeRegistrar(IKubernetesClient client, NodeAddress
         if (!await new SignersSecretStore(client).PutAsync(signers, terms.Node, terms.Sealing!, cancellationToken))
             return false;
 
-        // The node gets the latest revision, because catching up may restart etcd, which a cluster of two voters refuses. If that revision
-        // has failed on a node and passed on none, the node gets no revision here, and the rollout assigns the last good one.
-        var reports = (await client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken))
-            .Where(node => node.Spec.Role == NodeRoles.ControlPlane)
-            .Select(node => node.Status)
-            .ToList();
-        var hasFailed =
-            reports.Exists(status => status?.FailedRevision == latest)
-            || controlPlane.Status.RevisionCanaries?.Any(canary => canary.HasLeft) == true;
-        var revision = hasFailed && !reports.Exists(status => status?.LastGoodRevision == latest) ? 0 : latest;
+        // A new node must not be a canary. Unless the latest revision has passed on a node, the rollout chooses the node's.
+        var nodes = await client.ListAllAsync(ResourceTypes.ControlPlaneNodes, null, null, cancellationToken);
+        var revision = nodes.Any(node => node.Spec.Role == NodeRoles.ControlPlane && node.Status?.LastGoodRevision == latest) ? latest : 0;
         await EnsureNodeAsync(terms, token, revision, mayCreate: true, cancellationToken);
         return true;
     }

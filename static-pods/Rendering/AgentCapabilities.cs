@@ -76,7 +76,7 @@ public static class AgentCapabilities
     /// <summary>The capabilities that a new revision may rely on, sorted.</summary>
     /// <param name="nodes">
     /// All nodes. A silent node counts with its last report, because it may return unchanged. A node that is leaving or has not reported
-    /// yet does not count: a joining node starts with the newest revision's agent.
+    /// yet does not count: a joining node starts with the agent of a node that has reported.
     /// </param>
     /// <param name="latest">
     /// The newest revision; null before the first. While no node has reported, as after an install or a restore, its capabilities apply.

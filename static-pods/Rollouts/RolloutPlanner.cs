@@ -6,7 +6,7 @@ namespace Cpctl.StaticPods.Rollouts;
 
 /// <summary>
 /// Decides the next step of a revision's rollout, one node at a time. It adds three rules to <see cref="BatchRolloutPlanner"/>: a joining
-/// node immediately gets a revision that is known to work; deleting a revision never moves a node to an older one; a node is updated only
+/// node gets a revision that is known to work; deleting a revision never moves a node to an older one; a node is updated only
 /// if <see cref="DisruptionGate"/> currently allows it. Pure.
 /// </summary>
 internal static class RolloutPlanner
@@ -20,11 +20,25 @@ internal static class RolloutPlanner
         if (state.Latest == 0)
             return new RolloutStep.Wait("there is no revision yet");
 
-        if (Joining(state) is { } joining)
+        var step = Wave(state);
+        if (!AwaitsCanary(state, step) && Joining(state) is { } joining)
             return joining;
 
-        var step = Wave(state);
         return step is RolloutStep.SetNodeTargetRevision ? Withdrawal(state) ?? step : step;
+    }
+
+    /// <summary>
+    /// Whether a canary is trying the latest revision, or is about to. New nodes wait for the result: they may lack an older revision's
+    /// images, and catching up may restart etcd, which two voters refuse. They do not wait if they may be replacing a node that is down.
+    /// </summary>
+    private static bool AwaitsCanary(RolloutPlannerInputs state, RolloutStep step)
+    {
+        var serving = state.Nodes.Where(node => node is { IsNew: false, IsLeaving: false }).ToList();
+        return serving.TrueForAll(node => node.LastGood != state.Latest && (node.Reachable || serving.Count == 1))
+            && (
+                step is RolloutStep.SetNodeTargetRevision
+                || serving.Exists(node => node is { IsBusy: true, IsHeldUp: false } && node.Target == state.Latest)
+            );
     }
 
     /// <summary>

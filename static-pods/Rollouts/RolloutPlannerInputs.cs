@@ -65,7 +65,7 @@ internal sealed record RolloutPlannerInputs
         || (KubeletMinor(running, node.Name) is { } from && KubeletMinor(Latest, node.Name) is { } to && from != to);
 
     /// <summary>
-    /// Nodes that are to be moved to the latest revision. Joining nodes are excluded: they get the latest good one at once.
+    /// Nodes that are to be moved to the latest revision. Joining nodes are excluded: they get the latest good one.
     /// </summary>
     public IEnumerable<RolloutNode> Outdated => Nodes.Where(node => !node.IsNew && node.Target != Latest);
 }

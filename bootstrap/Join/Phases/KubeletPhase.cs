@@ -28,7 +28,8 @@ internal sealed class KubeletPhase(JoinContext joining, PhaseJournal journal) : 
     /// </summary>
     private const int AnySlot = ComponentPorts.ApiServerFirstSlot;
 
-    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(2);
+    /// <summary>A new node gets its revision only when a canary has tried the latest.</summary>
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(15);
     private static readonly string[] Components = [ComponentNames.Settings, ComponentNames.Kubelet, ComponentNames.Agent];
 
     public string Name => JoinPhaseNames.Kubelet;
@@ -166,7 +167,7 @@ internal sealed class KubeletPhase(JoinContext joining, PhaseJournal journal) : 
                 }
             },
             progress.Report,
-            "Check the log of the cpctl-operator pod on a control-plane node.",
+            "Check `cpctl rollout status`, then run the same command again to continue.",
             cancellationToken
         );
         return revision!;

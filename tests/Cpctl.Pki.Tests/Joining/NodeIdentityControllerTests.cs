@@ -394,6 +394,7 @@ public sealed class NodeIdentityControllerTests : IDisposable
             ResourceTypes.ControlPlaneNodes,
             new ControlPlaneNode
             {
+                Status = new() { LastGoodRevision = latestRevision },
                 Metadata = new ObjectMeta { Name = "cp1" },
                 Spec = new ControlPlaneNodeSpec { Ip = "10.0.0.11" },
             },

@@ -165,7 +165,19 @@ public class RolloutPlannerTests
         AssertSets("cp1", 101, State(101, Node(1, 100), Node(2, 100)) with { Gate = FreeGate(true, false) });
 
     [Fact]
-    public void Next_NewNode_GetsTheLatestGoodRevision() => AssertSets("cp3", 2, State(3, Node(1, 3, runs: 2), Node(2, 2), New(3, 0)));
+    public void Next_NewNodeWhileANodeIsDown_GetsTheLatestGoodRevision() =>
+        AssertSets("cp3", 2, State(3, Node(1, 3, runs: 2), Node(2, 2) with { Reachable = false }, New(3, 0)));
+
+    [Fact]
+    public void Next_NewNode_WaitsForTheResultOfTheCanary()
+    {
+        Assert.IsType<RolloutStep.Wait>(RolloutPlanner.Next(State(3, Node(1, 3, runs: 2), Node(2, 2), New(3, 0))));
+        Assert.IsType<RolloutStep.Wait>(RolloutPlanner.Next(State(3, Node(1, 3, runs: 2) with { Reachable = false }, New(2, 0))));
+        AssertSets("cp1", 3, State(3, Node(1, 2), New(2, 0)));
+        Assert.IsType<RolloutStep.Wait>(RolloutPlanner.Next(State(3, Node(1, 3, runs: 2), New(2, 0))));
+        AssertSets("cp2", 3, State(3, Node(1, 3), New(2, 0)));
+        AssertSets("cp2", 2, State(3, Node(1, 3, runs: 2, failed: 3), New(2, 0)));
+    }
 
     [Fact]
     public void Next_NewNode_NeverGetsAFailedRevision() =>
