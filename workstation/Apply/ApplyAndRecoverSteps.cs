@@ -120,7 +120,8 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
                 let kubelet = isDryRun ? null : host.StagedKubelet
                 select new NodePoolPlacement(host.Name!, hasRole ? host.Entry.Pool : null, host.Entry.Zone, kubelet, hasRole),
             ],
-            isDryRun
+            isDryRun,
+            RegistryCredentials: objects is null ? null : _file.ReadRegistryCredentials()
         );
 
     /// <param name="found">The cluster's state.</param>

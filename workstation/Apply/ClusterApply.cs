@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract;
+using Cpctl.NodeLocal.Registries;
 using Cpctl.Recovery.Age;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Workstation.Files;
@@ -91,6 +92,10 @@ public sealed class ClusterApply(ClusterFile file, SshOptions ssh, TimeProvider 
         var hosts = run.Fleet.Hosts;
         if (ObjectionToCreate(hosts, File.Exists(file.Kubeconfig) ? file.Kubeconfig : null) is { } objection)
             throw objection;
+
+        // Refuse unusable credentials before any host is changed.
+        if (file.Hosts.RegistryCredentials is { } credentials)
+            _ = DockerConfigCredentials.Read(file.Beside(credentials));
         var key =
             file.HasBackupSettings ? null
             : File.Exists(file.RecoveryKey) ? AgeKeyReader.Read([file.RecoveryKey])[0]

@@ -125,6 +125,8 @@ internal sealed class ClusterSpecApplier(
             ? found
             : RequireAccepted(await apiHost.AskAsync(run.Request(file.Objects, isDryRun: false), cancellationToken));
         run.Changes.AddRange(answer.Changes);
+        if (answer.CredentialsNote is { } note)
+            run.Notes.Add(note);
         _staged = run.Fleet.Hosts.Any(host => host.StagedKubelet is not null) ? time.GetTimestamp() : null;
         _retriedAt = undone is not null && answer.Changes.Count > 0 ? time.GetTimestamp() : null;
         if (wanted is not null && wanted != endpoint)

@@ -5,6 +5,7 @@ using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Bootstrap.Install;
 using Cpctl.NodeLocal;
+using Cpctl.NodeLocal.Registries;
 
 namespace Cpctl.Workstation.Files;
 
@@ -87,6 +88,20 @@ public sealed class ClusterFile
             source => source.ReadAsync(Beside, Spec.Version, Helm, cancellationToken)
         );
         return _objects = Documents(_changes, manifests);
+    }
+
+    /// <returns>The credentials as config.json; null if Hosts names none, and empty if they can't be read.</returns>
+    internal string? ReadRegistryCredentials()
+    {
+        try
+        {
+            return Hosts.RegistryCredentials is { } name ? DockerConfigCredentials.Read(Beside(name)).Text : null;
+        }
+        catch (CpctlException)
+        {
+            // A running cluster keeps its own, and says so.
+            return "";
+        }
     }
 
     /// <summary>Resolves a path in the Hosts object against the cluster file's folder.</summary>

@@ -11,7 +11,7 @@ namespace Cpctl.Workstation.Files;
 /// <param name="Kubelet">The kubelet for hosts that have none: a program or a URL. Null for Kubernetes' own download.</param>
 /// <param name="Images">Archives of images that new hosts load.</param>
 /// <param name="Manifests">The files, URLs and charts that become entries in spec.manifests.</param>
-/// <param name="RegistryCredentials">Docker's config.json, for a new cluster.</param>
+/// <param name="RegistryCredentials">Docker's config.json.</param>
 /// <param name="Ignore">Preflight checks whose errors are only warnings.</param>
 internal sealed record HostsSpec(
     IReadOnlyList<HostEntry> Hosts,

@@ -12,11 +12,13 @@ namespace Cpctl.Workstation.OnNode;
 /// <param name="Objects">The objects to apply, as YAML documents; null for none.</param>
 /// <param name="Placements">Pools and zones. Nodes that have not joined yet are skipped.</param>
 /// <param name="MarksVerified">Whether to record that the current nodes have passed <c>cpctl verify</c>.</param>
+/// <param name="RegistryCredentials">The text of the file's config.json; null to leave the cluster's.</param>
 internal sealed record WorkstationClusterRequest(
     string? Objects,
     IReadOnlyList<NodePoolPlacement> Placements,
     bool IsDryRun,
-    bool MarksVerified = false
+    bool MarksVerified = false,
+    string? RegistryCredentials = null
 );
 
 /// <summary>The pool and zone to assign to a node. Null keeps the current value.</summary>
@@ -41,6 +43,9 @@ internal sealed record ClusterResponse(
     /// a degraded cluster.
     /// </summary>
     public bool IsRefused { get; init; }
+
+    /// <summary>Why the cluster keeps other registry credentials than the request's; null if it does not.</summary>
+    public string? CredentialsNote { get; init; }
 
     /// <summary>The Kubernetes version that all API servers run or, in an upgrade trial, emulate; null until they report it.</summary>
     public string? Version { get; init; }

@@ -63,10 +63,17 @@ public static class WorkstationRequestHandler
             node => node.Metadata.Name!,
             StringComparer.Ordinal
         );
+
+        // Before the objects, which may name an image that needs them.
+        var credentials = request.RegistryCredentials is { } text
+            ? await new RegistryCredentialsApplier(api, text).RunAsync(cluster, request.IsDryRun, cancellationToken)
+            : default;
         var (changes, refusals) = request.Objects is { } objects
             ? await new ClusterFileApplier(api, KubectlManifestFile.Read(objects, "the file")).RunAsync(request.IsDryRun, cancellationToken)
             : ([], []);
         var isRefused = refusals.Count > 0 && changes.Count > 0;
+        if (credentials.Changes)
+            changes.Add("registry credentials");
         foreach (var node in isRefused ? [] : nodes)
         {
             if (request.Placements.FirstOrDefault(placement => placement.Name == node.Metadata.Name) is { } wanted)
@@ -104,6 +111,7 @@ public static class WorkstationRequestHandler
         )
         {
             IsRefused = isRefused,
+            CredentialsNote = credentials.Note,
             Version = cluster.Status?.Version,
             Trial = cluster.Status?.Upgrade?.Trial,
             Endpoint = cluster.Endpoint,
@@ -163,7 +171,7 @@ public static class WorkstationRequestHandler
         return changes;
     }
 
-    private static JsonObject Metadata(string map, string key, string value) =>
+    internal static JsonObject Metadata(string map, string key, string value) =>
         new() { ["metadata"] = new JsonObject { [map] = new JsonObject { [key] = value } } };
 
     private static NodeInfo MemberOf(ControlPlaneNode node, ControlPlane cluster, IEnumerable<NodePool> pools, KubeNode? kubelet)

@@ -39,6 +39,9 @@ public sealed class ApplyTests(FreshNodes fresh)
                 Cancel
             );
             await WriteAsync([cp1, w1], (_, _) => { });
+            await SetPasswordAsync("");
+            (await workstation.ApplyAsync()).Says(2, "no registry in it has credentials");
+            await SetPasswordAsync("first");
 
             (await workstation.ApplyAsync("--dry-run")).Says(
                 0,
@@ -72,12 +75,39 @@ public sealed class ApplyTests(FreshNodes fresh)
             Assert.Equal("", await cp1.BashAsync("ls /ran /home/admin/ran 2>/dev/null || true"));
 
             await WriteAsync([cp1], (spec, _) => spec["archives"] = new JsonObject { ["prune"] = false });
-            (await workstation.ApplyAsync()).Says(0, "archives", "Node w1", "--prune removes it", "The rollout is complete.");
+            await SetPasswordAsync("second");
+            (await workstation.ApplyAsync()).Says(
+                0,
+                "archives",
+                "registry credentials",
+                "Node w1",
+                "--prune removes it",
+                "The rollout is complete."
+            );
+            await Eventually.HoldsAsync("the worker has the password", TimeSpan.FromMinutes(3), async () =>
+                (await w1.BashAsync("cat /var/lib/kubelet/config.json")).Contains("second", StringComparison.Ordinal) ? null : "it has not"
+            );
             Assert.False((bool)(await cp1.ControlPlaneAsync())["spec"]!["archives"]!["prune"]!);
+
+            // An earlier release has left the cluster without the mark.
+            await cp1.KubectlAsync("annotate controlplane cluster cpctl.dev/follows-credentials-");
+            await SetPasswordAsync("first");
             (await workstation.ApplyAsync("--prune", "--dry-run")).Says(0, $"node w1 ({w1.Address}): removed");
             Assert.Equal("cp1 w1", await cp1.NodeNamesAsync());
-            (await workstation.ApplyAsync("--prune")).Says(0, "draining node w1", "The cluster passed `cpctl verify`.");
+            (await workstation.ApplyAsync("--prune")).Says(
+                0,
+                "draining node w1",
+                "keeps its registry credentials",
+                "The cluster passed `cpctl verify`."
+            );
             Assert.Equal("cp1", await cp1.NodeNamesAsync());
+
+            Task SetPasswordAsync(string password) =>
+                File.WriteAllTextAsync(
+                    workstation.PathOf("config.json"),
+                    $$"""{"auths": {"registry.example.org": {"password": "{{password}}"} } }""",
+                    Cancel
+                );
 
             async Task<long> GenerationAsync() => (long)(await cp1.ControlPlaneAsync())["metadata"]!["generation"]!;
 
@@ -88,6 +118,7 @@ public sealed class ApplyTests(FreshNodes fresh)
                     {
                         hosts["images"] = new JsonArray(Hostile);
                         hosts["manifests"] = new JsonArray("extra.yaml");
+                        hosts["registryCredentials"] = "config.json";
                         if (hosts["hosts"] is JsonArray and [_, JsonObject worker])
                             (worker["pool"], worker["zone"]) = ("batch", "b");
                         change(spec, hosts);
