@@ -31,17 +31,11 @@ internal sealed class AgentClusterClient : IAgentApi
         _client = client;
         _node = node.Name;
         _signers = signers;
-        _nodes = new Informer<ControlPlaneNode>(
-            client,
-            ResourceTypes.ControlPlaneNodes,
-            SingleObjectWatchOptions.Named(node.Name),
-            time,
-            logger
-        );
+        _nodes = new Informer<ControlPlaneNode>(client, ResourceTypes.ControlPlaneNodes, InformerOptions.Named(node.Name), time, logger);
         _controlPlanes = new Informer<ControlPlane>(
             client,
             ResourceTypes.ControlPlanes,
-            SingleObjectWatchOptions.Named(ControlPlane.OnlyName),
+            InformerOptions.Named(ControlPlane.OnlyName),
             time,
             logger
         );

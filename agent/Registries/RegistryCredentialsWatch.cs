@@ -42,7 +42,7 @@ internal sealed class RegistryCredentialsWatch : IController
     )
     {
         (_credentials, _memory, _changed, _time, _logger) = (credentials, memory, changed, time, logger);
-        var watched = SingleObjectWatchOptions.Named(RegistryCredentialsSecret.Name) with { Namespace = RevisionSecret.Namespace };
+        var watched = InformerOptions.Named(RegistryCredentialsSecret.Name) with { Namespace = RevisionSecret.Namespace };
         _secrets = new Informer<Secret>(client, ResourceTypes.Secrets, watched, time, logger);
         _secrets.Subscribe(change =>
         {

@@ -65,7 +65,7 @@ internal sealed class WorkerAgentClusterClient : IAgentApi
         _controlPlanes = new Informer<ControlPlane>(
             client,
             ResourceTypes.ControlPlanes,
-            SingleObjectWatchOptions.Named(ControlPlane.OnlyName),
+            InformerOptions.Named(ControlPlane.OnlyName),
             time,
             logger
         )

@@ -311,6 +311,10 @@ public sealed record InformerOptions
     /// The longest wait between retries. It is short because an agent is usually just waiting for its node's API server to come up.
     /// </summary>
     public TimeSpan MaxBackoff { get; init; } = TimeSpan.FromSeconds(2);
+
+    /// <summary>Watches one object by name. The back-off is short, because a first install waits for such watches.</summary>
+    public static InformerOptions Named(string name) =>
+        new() { FieldSelector = $"metadata.name={name}", MaxBackoff = TimeSpan.FromSeconds(1) };
 }
 
 /// <param name="Type">Added, Modified or Deleted.</param>

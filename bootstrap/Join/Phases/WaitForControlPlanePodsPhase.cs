@@ -27,7 +27,7 @@ internal sealed class WaitForControlPlanePodsPhase(JoinContext joining) : IPhase
         if (joining.IsWorker)
             return;
         // Watch instead of polling: the API server is busy with this node's start, and with any other that joins.
-        var own = new InformerOptions { FieldSelector = $"metadata.name={joining.Input.Node.Name}" };
+        var own = InformerOptions.Named(joining.Input.Node.Name);
         var nodes = new Informer<ControlPlaneNode>(joining.Api, ResourceTypes.ControlPlaneNodes, own, joining.Time, NullLogger.Instance);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var watching = nodes.RunAsync(ended.Token);
