@@ -22,17 +22,14 @@ public static class TcpListeners
 
     private static IEnumerable<ListeningSocket> Sockets(IEnumerable<Row> rows) =>
         from row in rows
-        select new ListeningSocket(
-            row.Port,
-            row.Inode,
-            row.Address.Trim('0').Length == 0 || row.Address.EndsWith("0100007F", StringComparison.Ordinal)
-        );
+        select new ListeningSocket(row.Address.Port, row.Inode, ServesLoopback(row.Address.Address));
 
-    /// <summary>Lists the addresses of the listening sockets. The kernel prints an address as little-endian words of four bytes.</summary>
+    private static bool ServesLoopback(IPAddress ip) =>
+        ip.Equals(IPAddress.Loopback) || ip.Equals(IPAddress.Any) || ip.Equals(IPAddress.IPv6Any);
+
+    /// <summary>Lists the addresses of the listening sockets.</summary>
     internal static IEnumerable<(string Inode, IPEndPoint Address)> Addresses(string proc) =>
-        from row in Rows(proc)
-        let ip = new IPAddress(SwapWords(Convert.FromHexString(row.Address)))
-        select (row.Inode, new IPEndPoint(ip.IsIPv4MappedToIPv6 ? ip.MapToIPv4() : ip, row.Port));
+        Rows(proc).Select(row => (row.Inode, row.Address));
 
     private static IEnumerable<Row> Rows(string proc) =>
         [.. Rows(proc, "net/tcp", IPAddress.Any), .. Rows(proc, "net/tcp6", IPAddress.IPv6Any)];
@@ -65,12 +62,15 @@ public static class TcpListeners
         // A reply is a struct inet_diag_msg.
         Row ToRow(byte[] reply) =>
             new(
-                Convert.ToHexString(SwapWords(reply[8..(8 + any.GetAddressBytes().Length)])),
-                BinaryPrimitives.ReadUInt16BigEndian(reply.AsSpan(4)),
+                EndPoint(reply[8..(8 + any.GetAddressBytes().Length)], BinaryPrimitives.ReadUInt16BigEndian(reply.AsSpan(4))),
                 BitConverter.ToUInt32(reply, 68).ToString(CultureInfo.InvariantCulture)
             );
     }
 
+    private static IPEndPoint EndPoint(byte[] address, int port) =>
+        new(new IPAddress(address) is var ip && ip.IsIPv4MappedToIPv6 ? ip.MapToIPv4() : ip, port);
+
+    /// <summary>The tables in /proc print an address as little-endian words of four bytes.</summary>
     private static byte[] SwapWords(byte[] address) => [.. address.Chunk(4).SelectMany(word => Enumerable.Reverse(word))];
 
     /// <summary>Parses a table whose lines are "sl local_address rem_address st … inode". An address is IP:port in hex.</summary>
@@ -81,16 +81,17 @@ public static class TcpListeners
             var fields = line.Split(' ', StringSplitOptions.RemoveEmptyEntries);
             if (
                 fields is [_, var local, _, StateListen, _, _, _, _, _, var inode, ..]
-                && local.Split(':') is [var address, var hex]
-                && int.TryParse(hex, NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var port)
+                && local.Split(':') is [{ Length: 8 or 32 } address, var hex]
+                && address.All(char.IsAsciiHexDigit)
+                && ushort.TryParse(hex, NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var port)
             )
             {
-                yield return new(address, port, inode);
+                yield return new(EndPoint(SwapWords(Convert.FromHexString(address)), port), inode);
             }
         }
     }
 
-    private sealed record Row(string Address, int Port, string Inode);
+    private sealed record Row(IPEndPoint Address, string Inode);
 }
 
 /// <param name="Inode">Identifies the socket for as long as it is open.</param>
