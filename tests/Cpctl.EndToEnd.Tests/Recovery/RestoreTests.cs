@@ -136,7 +136,7 @@ public sealed class RestoreTests(FreshNodes nodes)
     /// <summary>Lists the test's objects, and those that controllers created for them, with uid and resource version.</summary>
     private static Task<string> ObjectsAsync(Node node) =>
         node.KubectlAsync(
-            """get configmaps,secrets,serviceaccounts -n shop --sort-by=.metadata.uid -o jsonpath='{range .items[*]}{.kind} {.metadata.name} {.metadata.uid} {.metadata.resourceVersion} {.data}{"\n"}{end}'"""
+            """get configmaps,secrets,serviceaccounts -n shop --chunk-size=10 --sort-by=.metadata.uid -o jsonpath='{range .items[*]}{.kind} {.metadata.name} {.metadata.uid} {.metadata.resourceVersion} {.data}{"\n"}{end}'"""
         );
 
     private static string Name(JsonNode item) => item["metadata"]!["name"]!.GetValue<string>();
