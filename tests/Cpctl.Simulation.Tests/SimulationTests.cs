@@ -8,6 +8,14 @@ namespace Cpctl.Simulation.Tests;
 [Trait("Category", "Unit")]
 public sealed class SimulationTests
 {
+    /// <summary>
+    /// A script that runs its arguments only while a core is idle. Linux shares the cores among sessions and containers before it looks at
+    /// a process's priority, so the script needs a session of its own, and lowers that too.
+    /// </summary>
+    private const string WhenIdle = """{ echo 19 >/proc/self/autogroup; } 2>/dev/null; exec chrt --idle 0 "$0" "$@" """;
+
+    private static string Program => Path.Combine(AppContext.BaseDirectory, "Cpctl.Simulation");
+
     [Fact]
     public void Story_PrintedAndParsed_IsTheSame()
     {
@@ -33,7 +41,7 @@ public sealed class SimulationTests
     [Trait("Category", "Long")]
     public async Task FixedSeeds_ThroughAThousandFaults_BreakNoRuleAndRepeat()
     {
-        var outputs = await Task.WhenAll(PassAsync("--seeds", "5,9,12,4,11"), PassAsync("--seeds", "13,2,187,5"));
+        var outputs = await Task.WhenAll(PassWhenIdleAsync("--seeds", "5,9,12,4,11"), PassWhenIdleAsync("--seeds", "13,2,187,5"));
 
         var runs = outputs
             .SelectMany(output => output.Split('\n'))
@@ -52,7 +60,7 @@ public sealed class SimulationTests
     {
         var files = Directory.GetFiles(Path.Combine(AppContext.BaseDirectory, "Stories")).Order(StringComparer.Ordinal).ToList();
 
-        var output = await PassAsync([.. files.SelectMany(file => new[] { "--story", file })]);
+        var output = await PassWhenIdleAsync([.. files.SelectMany(file => new[] { "--story", file })]);
 
         Assert.Contains($"total: {files.Count} stories, 0 failed", output, StringComparison.Ordinal);
 
@@ -62,9 +70,14 @@ public sealed class SimulationTests
         );
     }
 
-    internal static async Task<string> PassAsync(params string[] arguments)
+    internal static Task<string> PassAsync(params string[] arguments) => RunAsync([Program], arguments);
+
+    private static Task<string> PassWhenIdleAsync(params string[] arguments) =>
+        RunAsync(["setsid", "--wait", "sh", "-c", WhenIdle, Program], arguments);
+
+    private static async Task<string> RunAsync(string[] command, string[] arguments)
     {
-        var start = new ProcessStartInfo(Path.Combine(AppContext.BaseDirectory, "Cpctl.Simulation"), arguments)
+        var start = new ProcessStartInfo(command[0], [.. command[1..], .. arguments])
         {
             UseShellExecute = false,
             RedirectStandardOutput = true,
@@ -74,7 +87,7 @@ public sealed class SimulationTests
 
         // A blocking wait in the simulated code would hang the program for ever.
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        limit.CancelAfter(TimeSpan.FromMinutes(20));
+        limit.CancelAfter(TimeSpan.FromMinutes(60));
         await using var stop = limit.Token.Register(() => process.Kill());
         var texts = await Task.WhenAll(
             process.StandardOutput.ReadToEndAsync(limit.Token),

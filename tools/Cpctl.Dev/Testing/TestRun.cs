@@ -5,8 +5,8 @@ using Cpctl.DevCluster.Clusters;
 namespace Cpctl.Dev.Testing;
 
 /// <summary>
-/// Runs every test program of the solution. The end-to-end tests run last and alone, because a cluster that is short of CPU spends it on
-/// probes and elections. The others run while cpctl is published.
+/// Runs every test program of the solution. The end-to-end tests run last, because a cluster that is short of CPU spends it on
+/// probes and elections. The others run while cpctl is published, and only the simulation goes on beside the nodes.
 /// </summary>
 internal sealed class TestRun(bool quick, bool full, bool soak, Progress progress)
 {
@@ -17,8 +17,8 @@ internal sealed class TestRun(bool quick, bool full, bool soak, Progress progres
     /// </summary>
     private const string Waiting = "Cpctl.Etcd.Tests";
 
-    /// <summary>The longest CPU-bound program. It starts first, so that no core is idle while it ends.</summary>
-    private const string Longest = "Cpctl.Simulation.Tests";
+    /// <summary>Its long tests have their own clock, and use only the processor time that all other tests leave.</summary>
+    private const string Simulation = "Cpctl.Simulation.Tests";
 
     /// <summary>The number of CPU-bound programs that run in parallel: one for each core of the reference machine.</summary>
     private const int ComputingAtOnce = 2;
@@ -43,14 +43,16 @@ internal sealed class TestRun(bool quick, bool full, bool soak, Progress progres
             quick ? Task.FromResult(environment) : TestEnvironment.WithCpctlAsync(environment, progress, ending.Token),
             ending
         );
+        var simulation = EndingOthersAsync(RunAsync(Program(Simulation), environment, ending.Token), ending);
         var computing = EndingOthersAsync(ComputeAsync(environment, ending.Token), ending);
         var waiting = EndingOthersAsync(RunAsync(Program(Waiting), environment, ending.Token), ending);
         await Task.WhenAll(endToEnd, computing, waiting);
         var last = Program(EndToEnd);
         last.BeforeRerun = () => RunHistory.Keep(Evidence, began);
-        var onNodes = await RunAsync(last, await endToEnd, cancellationToken);
+        var onNodes = EndingOthersAsync(RunAsync(last, await endToEnd, ending.Token), ending);
+        await Task.WhenAll(onNodes, simulation);
         RunHistory.Keep(Evidence, began);
-        return RunReport.Print([.. await computing, await waiting, onNodes]);
+        return RunReport.Print([.. await computing, await waiting, await simulation, await onNodes]);
     }
 
     private static async Task<T> EndingOthersAsync<T>(Task<T> lane, CancellationTokenSource ending)
@@ -73,7 +75,7 @@ internal sealed class TestRun(bool quick, bool full, bool soak, Progress progres
     {
         var ended = new ConcurrentBag<EndedProgram>();
         var options = new ParallelOptions { MaxDegreeOfParallelism = ComputingAtOnce, CancellationToken = cancellationToken };
-        var names = Projects().Except([EndToEnd, Waiting], StringComparer.Ordinal).OrderBy(name => name != Longest);
+        var names = Projects().Except([EndToEnd, Waiting, Simulation], StringComparer.Ordinal);
         await Parallel.ForEachAsync(names, options, async (name, token) => ended.Add(await RunAsync(Program(name), environment, token)));
         return [.. ended.OrderBy(one => one.Program.Name, StringComparer.Ordinal)];
     }
