@@ -9,7 +9,8 @@ internal static class AddOnPodRolloutInputs
     /// <summary>The restart count at which an unready pod counts as failed. A lower count may have causes other than the rollout.</summary>
     private const int MostRestarts = 3;
 
-    private static readonly string[] Hopeless = ["ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName", "CreateContainerConfigError"];
+    /// <summary>CreateContainerConfigError is not one of them: a new kubelet reports it until it has listed the Services.</summary>
+    private static readonly string[] Hopeless = ["ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName"];
 
     /// <summary>Finds the running nodes that have no pod of a DaemonSet, each with the time at which that was first observed.</summary>
     /// <param name="before">The previous result.</param>

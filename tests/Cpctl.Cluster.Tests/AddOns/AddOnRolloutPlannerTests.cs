@@ -69,6 +69,7 @@ public sealed class AddOnRolloutPlannerTests
     [Theory]
     [InlineData("ImagePullBackOff", 0)]
     [InlineData("ContainerCreating", 5)]
+    [InlineData("CreateContainerConfigError", 5)]
     public async Task Decide_FirstPodFails_FallsBackUntilARetry(string waiting, int minutes)
     {
         await InstallAsync();
@@ -141,6 +142,16 @@ public sealed class AddOnRolloutPlannerTests
 
         Assert.Equal("failed", await StepAsync(Cluster(Next)));
         Assert.Equal(Good, Image);
+    }
+
+    [Fact]
+    public async Task Decide_KubeletHasJustStarted_WaitsForItsPod()
+    {
+        await InstallAsync();
+        await StepAsync(Cluster(Next));
+        PutPod("n1", "CreateContainerConfigError");
+
+        Assert.Equal(("rollingOut", Next), (await StepAsync(Cluster(Next)), Image));
     }
 
     [Fact]
