@@ -57,7 +57,7 @@ internal sealed class PartsRun(int? minutes, IReadOnlyList<string> only, int lan
         return Report(commit, [.. programs.Keys]);
     }
 
-    /// <summary>Returns the last commit that changed anything but the results.</summary>
+    /// <summary>Returns the last commit that changed anything but the results of tests and measurements.</summary>
     private static async Task<string> CommitAsync(CancellationToken cancellationToken)
     {
         return await GitAsync("status", "--porcelain") is { Length: > 0 } changes
@@ -66,7 +66,10 @@ internal sealed class PartsRun(int? minutes, IReadOnlyList<string> only, int lan
 
         async Task<string> GitAsync(params string[] arguments)
         {
-            var git = new Command("git", ["-C", DevPaths.Repository, .. arguments, "--", ".", $":!{ResultsFile}"]);
+            var git = new Command(
+                "git",
+                ["-C", DevPaths.Repository, .. arguments, "--", ".", $":!{ResultsFile}", ":!docs/measurements.md"]
+            );
             return (await git.RunAsync(cancellationToken)).EnsureSuccess().Output.TrimEnd();
         }
     }
