@@ -9,7 +9,7 @@ namespace Cpctl.Simulation.Tests;
 public sealed class SimulationTests
 {
     /// <summary>
-    /// A script that runs its arguments only while a core is idle. Linux shares the cores among sessions and containers before it looks at
+    /// A script that runs its arguments at the lowest priority. Linux shares the cores among sessions and containers before it looks at
     /// a process's priority, so the script needs a session of its own, and lowers that too.
     /// </summary>
     private const string WhenIdle = """{ echo 19 >/proc/self/autogroup; } 2>/dev/null; exec chrt --idle 0 "$0" "$@" """;

@@ -17,7 +17,7 @@ internal sealed class TestRun(bool quick, bool full, bool soak, Progress progres
     /// </summary>
     private const string Waiting = "Cpctl.Etcd.Tests";
 
-    /// <summary>Its long tests have their own clock, and use only the processor time that all other tests leave.</summary>
+    /// <summary>Its long tests have their own clock, so they run at the lowest priority, beside all others.</summary>
     private const string Simulation = "Cpctl.Simulation.Tests";
 
     /// <summary>The number of CPU-bound programs that run in parallel: one for each core of the reference machine.</summary>
