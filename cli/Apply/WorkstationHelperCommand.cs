@@ -67,6 +67,12 @@ internal static class WorkstationHelperCommand
                 await services.Console.Out.WriteAsync(await KubeProxyRestart.RunAsync(cri, cancellationToken));
             }
         );
+        var unit = new Argument<string>("unit");
+        var runtime = new Command("restart-runtime", "Restarts this control-plane node's container runtime, under the gate.") { unit };
+        runtime.SetAction(
+            (parsed, cancellationToken) =>
+                new RuntimeRestart(services, services.Console.Out.WriteLineAsync).RunAsync(parsed.GetRequiredValue(unit), cancellationToken)
+        );
         var request = new Argument<string>("request");
         var backup = new Command("backup", "Lists a bucket, or opens a backup, and reports its last write.") { request };
         backup.SetAction(
@@ -100,6 +106,7 @@ internal static class WorkstationHelperCommand
             ready,
             survivor,
             proxy,
+            runtime,
             backup,
             files,
             abandon,

@@ -1,5 +1,6 @@
 # shellcheck shell=sh
-# Gives a container runtime its proxy variables: proxy.sh UNIT DROP-IN. An empty drop-in removes them. Containers keep running.
+# Gives a container runtime its proxy variables: proxy.sh UNIT DROP-IN RESTART-COMMAND...
+# An empty drop-in removes them. Containers keep running.
 drop_in=/etc/systemd/system/$1.service.d/zz-cpctl-proxy.conf
 mkdir -p "${drop_in%/*}"
 # Until the runtime has restarted, survey.sh must not take the new file for the running setting.
@@ -11,5 +12,7 @@ else
   rm -f "$drop_in"
 fi
 systemctl daemon-reload
-! systemctl --quiet is-active "$1" || systemctl restart "$1"
+unit=$1
+shift 2
+! systemctl --quiet is-active "$unit" || "$@" "$unit"
 rm /run/cpctl-proxy-pending

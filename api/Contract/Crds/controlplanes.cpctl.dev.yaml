@@ -2046,7 +2046,7 @@ spec:
                         description: The node that the operation disrupts.
                       operation:
                         type: string
-                        description: Rollout, Restart, Reboot, MachineTrial, Defragmentation, Removal, Repair, Restore, Adoption, Ejection or QuotaChange.
+                        description: Rollout, Restart, Reboot, MachineTrial, Defragmentation, Removal, Repair, Restore, Adoption, Ejection, QuotaChange or RuntimeRestart.
                       reason:
                         type: string
                         description: What the node is disrupted for.

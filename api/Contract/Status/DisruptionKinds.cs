@@ -16,4 +16,5 @@ public static class DisruptionKinds
     public const string Adoption = "Adoption";
     public const string Ejection = "Ejection";
     public const string QuotaChange = "QuotaChange";
+    public const string RuntimeRestart = "RuntimeRestart";
 }
