@@ -192,7 +192,7 @@ public sealed class ClusterEjection(BackupOpenDependencies access, IUserDialog d
         var before = await cluster.Api.GetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken);
         try
         {
-            await PatchAsync(KubeadmObjectCreator.Annotation(WellKnownNames.EjectingAnnotation, "true"));
+            await PatchAsync(MetadataPatch.Annotation(WellKnownNames.EjectingAnnotation, "true"));
             await new Polling(_services.Time, TimeSpan.FromSeconds(1)).UntilAsync(
                 "kube-proxy to use the cluster's endpoint",
                 TimeSpan.FromMinutes(30),
@@ -211,7 +211,7 @@ public sealed class ClusterEjection(BackupOpenDependencies access, IUserDialog d
         }
         catch
         {
-            await PatchAsync(KubeadmObjectCreator.Annotation(WellKnownNames.EjectingAnnotation, null));
+            await PatchAsync(MetadataPatch.Annotation(WellKnownNames.EjectingAnnotation, null));
             await PatchAsync(PauseAnnotation.OfRollout(before, PauseAnnotation.IsRolloutPaused(before)));
             throw;
         }

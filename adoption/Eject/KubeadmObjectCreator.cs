@@ -24,9 +24,6 @@ internal static class KubeadmObjectCreator
         subjects: [{apiGroup: rbac.authorization.k8s.io, kind: Group, name: "kubeadm:cluster-admins"}]
         """;
 
-    public static JsonObject Annotation(string name, string? value) =>
-        new() { ["metadata"] = new JsonObject { ["annotations"] = new JsonObject { [name] = value } } };
-
     /// <summary>Creates the API objects that must exist before the first node switches to kubeadm's files.</summary>
     /// <param name="checks">The result of each node's check.</param>
     public static async Task PrepareAsync(
@@ -42,7 +39,7 @@ internal static class KubeadmObjectCreator
 
         foreach (var (node, check) in checks.Where(one => one.Value.RuntimeSocket is not null))
         {
-            var patch = Annotation("kubeadm.alpha.kubernetes.io/cri-socket", check.RuntimeSocket);
+            var patch = MetadataPatch.Annotation("kubeadm.alpha.kubernetes.io/cri-socket", check.RuntimeSocket);
             await cluster.Api.MergePatchAsync(ResourceTypes.Nodes, null, node, patch, cancellationToken);
         }
     }

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.KubeClient;
@@ -19,8 +18,7 @@ internal static class UpgradeApproveHandler
         }
 
         var approval = RehearsalHold.Approval(RehearsalHold.Candidate(controlPlane, version));
-        var annotations = new JsonObject { [RehearsalHold.ApprovalAnnotation] = approval };
-        var patch = new JsonObject { ["metadata"] = new JsonObject { ["annotations"] = annotations } };
+        var patch = MetadataPatch.Annotation(RehearsalHold.ApprovalAnnotation, approval);
         if (!dryRun)
             await api.MergePatchAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, patch, cancellationToken);
         await output.WriteLineAsync(

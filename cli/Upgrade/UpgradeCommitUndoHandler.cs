@@ -84,8 +84,7 @@ internal sealed class UpgradeCommitUndoHandler(IKubernetesClient api, CliConsole
     /// </summary>
     private static JsonObject Request(ControlPlane stored, string action, UpgradeTrialStatus trial)
     {
-        var annotations = new JsonObject { [UpgradeTrialAnnotation.Annotation] = UpgradeTrialAnnotation.Of(action, trial) };
-        var patch = new JsonObject { ["metadata"] = new JsonObject { ["annotations"] = annotations } };
+        var patch = MetadataPatch.Annotation(UpgradeTrialAnnotation.Annotation, UpgradeTrialAnnotation.Of(action, trial));
         if (
             action == UpgradeTrialAnnotation.Undo
             && stored.Spec is { Images: { ApiServer: null, ControllerManager: null, Scheduler: null, KubeProxy: null, Etcd: null } } spec

@@ -65,8 +65,7 @@ public sealed partial class NodeLabelController : KeyedController<string>
         if (isControlPlane == (node.Metadata.Labels?.ContainsKey(NodeLabels.ControlPlane) == true) || !(isControlPlane || hasChanged))
             return null;
 
-        var labels = new JsonObject { [NodeLabels.ControlPlane] = isControlPlane ? "" : null };
-        var patch = new JsonObject { ["metadata"] = new JsonObject { ["labels"] = labels } };
+        var patch = MetadataPatch.Label(NodeLabels.ControlPlane, isControlPlane ? "" : null);
         if (!hasChanged)
             return patch;
 

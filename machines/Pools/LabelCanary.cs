@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.KubeClient;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Rollouts;
 
@@ -38,8 +39,7 @@ internal sealed record LabelCanary(
     public static JsonObject? Patch(ControlPlaneNode node, LabelCanary? trial)
     {
         var text = trial is null ? null : JsonSerializer.Serialize(trial, LabelCanaryJson.Default.LabelCanary);
-        var annotations = new JsonObject { [Annotation] = text };
-        return text == Stored(node) ? null : new JsonObject { ["metadata"] = new JsonObject { ["annotations"] = annotations } };
+        return text == Stored(node) ? null : MetadataPatch.Annotation(Annotation, text);
     }
 
     /// <summary>Returns the test's next state; null if it passed, the user asks for a retry, or the Node went offline mid-test.</summary>

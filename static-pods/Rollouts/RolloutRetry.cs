@@ -112,8 +112,7 @@ public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextW
             .ToArray();
         if ((failed.Length > 0 || hasWorker) && !dryRun)
         {
-            var annotations = new JsonObject { [BatchRolloutSummary.RetryAnnotation] = CompactTime.Milliseconds(time.GetUtcNow()) };
-            var patch = new JsonObject { ["metadata"] = new JsonObject { ["annotations"] = annotations } };
+            var patch = MetadataPatch.Annotation(BatchRolloutSummary.RetryAnnotation, CompactTime.Milliseconds(time.GetUtcNow()));
             await api.MergePatchAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, patch, cancellationToken);
         }
 
