@@ -54,6 +54,9 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
     /// <summary>Whether nodes missing from the cluster file are drained before removal. False in a recovery, where they are dead.</summary>
     public bool Drains { get; init; }
 
+    /// <summary>The config.json that is applied with the file's objects; null to leave the cluster's.</summary>
+    public string? RegistryCredentials { get; set; }
+
     /// <summary>
     /// The control-plane nodes, in the order in which to try them. Those that the file lists as workers come last: such a node may have
     /// been demoted again while it was offline, and still hold control-plane keys.
@@ -121,7 +124,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
                 select new NodePoolPlacement(host.Name!, hasRole ? host.Entry.Pool : null, host.Entry.Zone, kubelet, hasRole),
             ],
             isDryRun,
-            RegistryCredentials: objects is null ? null : _file.ReadRegistryCredentials()
+            RegistryCredentials: objects is null ? null : RegistryCredentials
         );
 
     /// <param name="found">The cluster's state.</param>

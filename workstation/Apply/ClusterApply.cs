@@ -1,5 +1,4 @@
 using Cpctl.Api.Contract;
-using Cpctl.NodeLocal.Registries;
 using Cpctl.Recovery.Age;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Workstation.Files;
@@ -44,6 +43,7 @@ public sealed class ClusterApply(ClusterFile file, SshOptions ssh, TimeProvider 
                     return;
             }
 
+            run.RegistryCredentials = ReadCredentialsOrNote(run);
             var request = run.Request(file.Objects, isDryRun: true);
             var (apiHost, found) = await KubectlHost.FindAsync(run.ControlPlaneNodes, request, time, cancellationToken);
             apiHost.Fleet = IsDryRun ? null : run.Fleet;
@@ -87,6 +87,20 @@ public sealed class ClusterApply(ClusterFile file, SshOptions ssh, TimeProvider 
             );
     }
 
+    /// <summary>A running cluster keeps its registry credentials if the file's can't be read.</summary>
+    private string? ReadCredentialsOrNote(ApplyAndRecoverSteps run)
+    {
+        try
+        {
+            return file.ReadRegistryCredentials();
+        }
+        catch (CpctlException e)
+        {
+            run.Notes.Add($"The cluster keeps its registry credentials, because {e.What}: {e.Why}");
+            return null;
+        }
+    }
+
     private async Task CreateAsync(ApplyAndRecoverSteps run, CancellationToken cancellationToken)
     {
         var hosts = run.Fleet.Hosts;
@@ -94,8 +108,7 @@ public sealed class ClusterApply(ClusterFile file, SshOptions ssh, TimeProvider 
             throw objection;
 
         // Refuse unusable credentials before any host is changed.
-        if (file.Hosts.RegistryCredentials is { } credentials)
-            _ = DockerConfigCredentials.Read(file.Beside(credentials));
+        var credentials = file.ReadRegistryCredentials();
         var key =
             file.HasBackupSettings ? null
             : File.Exists(file.RecoveryKey) ? AgeKeyReader.Read([file.RecoveryKey])[0]
@@ -112,7 +125,11 @@ public sealed class ClusterApply(ClusterFile file, SshOptions ssh, TimeProvider 
                 LocalFiles.Write(file.RecoveryKey, key.ToKeyFile(time.GetUtcNow()));
             if (key is not null)
                 run.Notes.Add($"Backups are encrypted to {file.RecoveryKey}. Keep a copy elsewhere: without it, nobody can open them.");
-            await Fleet.EachAsync([first], host => BootstrapAsync(run, host, configuration, cancellationToken), cancellationToken);
+            await Fleet.EachAsync(
+                [first],
+                host => BootstrapAsync(run, host, configuration, credentials, cancellationToken),
+                cancellationToken
+            );
         }
 
         if (first is not { Failure: null })
@@ -132,14 +149,17 @@ public sealed class ClusterApply(ClusterFile file, SshOptions ssh, TimeProvider 
             other.Changes.Add("join");
     }
 
-    private async Task BootstrapAsync(ApplyAndRecoverSteps run, RemoteHost host, string configuration, CancellationToken cancellationToken)
+    private async Task BootstrapAsync(
+        ApplyAndRecoverSteps run,
+        RemoteHost host,
+        string configuration,
+        string? credentials,
+        CancellationToken cancellationToken
+    )
     {
         string[] arguments = ["bootstrap", "--config=-", .. host.Naming, .. run.Setup.Ignored];
-        var script = file.Hosts.RegistryCredentials is { } credentials
-            ? new RemoteScript(
-                BootstrapWithCredentials,
-                [configuration, await File.ReadAllTextAsync(file.Beside(credentials), cancellationToken), .. arguments]
-            )
+        var script = credentials is not null
+            ? new RemoteScript(BootstrapWithCredentials, [configuration, credentials, .. arguments])
             : RemoteScript.Cpctl(arguments).With(configuration);
         await host.DoAsync("bootstrap", script, cancellationToken);
         await host.SurveyAsync(time, cancellationToken);

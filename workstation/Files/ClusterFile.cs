@@ -90,19 +90,10 @@ public sealed class ClusterFile
         return _objects = Documents(_changes, manifests);
     }
 
-    /// <returns>The credentials as config.json; null if Hosts names none, and empty if they can't be read.</returns>
-    internal string? ReadRegistryCredentials()
-    {
-        try
-        {
-            return Hosts.RegistryCredentials is { } name ? DockerConfigCredentials.Read(Beside(name)).Text : null;
-        }
-        catch (CpctlException)
-        {
-            // A running cluster keeps its own, and says so.
-            return "";
-        }
-    }
+    /// <returns>The credentials as config.json; null if Hosts names none.</returns>
+    /// <exception cref="CpctlException">They can't be read (exit code 2).</exception>
+    internal string? ReadRegistryCredentials() =>
+        Hosts.RegistryCredentials is { } name ? DockerConfigCredentials.Read(Beside(name)).Text : null;
 
     /// <summary>Resolves a path in the Hosts object against the cluster file's folder.</summary>
     internal string Beside(string name) => Path.GetFullPath(name, Path.GetDirectoryName(Path.GetFullPath(_path))!);

@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Cluster.Registries;
+using Cpctl.KubeClient;
 using Cpctl.KubeClient.Http;
 using Cpctl.NodeLocal.Registries;
 using Cpctl.StaticPods.RevisionStorage;
@@ -11,6 +12,8 @@ namespace Cpctl.Workstation.OnNode;
 /// <summary>Keeps the cluster's registry credentials equal to the cluster file's. The operator rolls out a change.</summary>
 internal sealed class RegistryCredentialsApplier(KubernetesClient api, string file)
 {
+    public const string Change = "registry credentials";
+
     /// <summary>
     /// Marks a cluster whose credentials have been equal to the file's. Earlier releases read the file only for a new cluster, so an older
     /// file may name a revoked password. The mark is on the ControlPlane, because each write of the Secret starts a rollout.
@@ -24,8 +27,7 @@ internal sealed class RegistryCredentialsApplier(KubernetesClient api, string fi
     /// <returns>Whether the credentials change, and a note for the user if they are left different.</returns>
     public async Task<(bool Changes, string? Note)> RunAsync(ControlPlane cluster, bool isDryRun, CancellationToken cancellationToken)
     {
-        if (OrNull(() => DockerConfigCredentials.Parse(file)) is not { } wanted)
-            return (false, "The cluster keeps its registry credentials: none can be read from registryCredentials. Correct it.");
+        var wanted = DockerConfigCredentials.Parse(file);
         var stored = await api.TryGetAsync(
             ResourceTypes.Secrets,
             RevisionSecret.Namespace,
@@ -33,7 +35,7 @@ internal sealed class RegistryCredentialsApplier(KubernetesClient api, string fi
             cancellationToken
         );
         var follows = cluster.Metadata.Annotations?.ContainsKey(FollowsAnnotation) == true;
-        var current = stored is null ? null : OrNull(() => RegistryCredentialsSecret.Read(stored));
+        var current = stored is null ? null : TryRead(stored);
         var isEqual = current is not null && JsonNode.DeepEquals(StrictJson.Parse(current.Text), StrictJson.Parse(wanted.Text));
         if (current is not null && !follows && !isEqual)
             return (false, Differs);
@@ -41,18 +43,18 @@ internal sealed class RegistryCredentialsApplier(KubernetesClient api, string fi
             await api.ApplyAsync(RegistryCredentialsSecret.Of(wanted), "cpctl-apply", cancellationToken);
         if (!isDryRun && !follows)
         {
-            var mark = WorkstationRequestHandler.Metadata("annotations", FollowsAnnotation, "true");
+            var mark = MetadataPatch.Annotation(FollowsAnnotation, "true");
             await api.MergePatchAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, mark, cancellationToken);
         }
 
         return (!isEqual, null);
     }
 
-    private static DockerConfigCredentials? OrNull(Func<DockerConfigCredentials> read)
+    private static DockerConfigCredentials? TryRead(Secret stored)
     {
         try
         {
-            return read();
+            return RegistryCredentialsSecret.Read(stored);
         }
         catch (Exception e) when (e is JsonException or InvalidDataException)
         {

@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
-using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.KubeClient;
@@ -73,7 +72,7 @@ public static class WorkstationRequestHandler
             : ([], []);
         var isRefused = refusals.Count > 0 && changes.Count > 0;
         if (credentials.Changes)
-            changes.Add("registry credentials");
+            changes.Add(RegistryCredentialsApplier.Change);
         foreach (var node in isRefused ? [] : nodes)
         {
             if (request.Placements.FirstOrDefault(placement => placement.Name == node.Metadata.Name) is { } wanted)
@@ -87,7 +86,7 @@ public static class WorkstationRequestHandler
         // Annotate the ControlPlane after the nodes: it starts the kubelet rollout, which drains only nodes that are already annotated.
         if (!isRefused && request.Placements.FirstOrDefault(placement => placement.Kubelet is not null)?.Kubelet is { } staged)
         {
-            var patch = Metadata("annotations", StagedKubelet.Annotation, staged);
+            var patch = MetadataPatch.Annotation(StagedKubelet.Annotation, staged);
             await api.MergePatchAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, patch, cancellationToken);
         }
 
@@ -98,7 +97,7 @@ public static class WorkstationRequestHandler
         var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(uids)))[..16];
         if (request.MarksVerified)
         {
-            var patch = Metadata("annotations", VerifiedAnnotation, hash);
+            var patch = MetadataPatch.Annotation(VerifiedAnnotation, hash);
             await api.MergePatchAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, patch, cancellationToken);
         }
 
@@ -135,13 +134,13 @@ public static class WorkstationRequestHandler
     {
         if (!isDryRun && (wanted.HasFileRole ? Listing(node) != WithRole : Listing(node) is null))
         {
-            var patch = Metadata("annotations", ListedAnnotation, wanted.HasFileRole ? WithRole : "true");
+            var patch = MetadataPatch.Annotation(ListedAnnotation, wanted.HasFileRole ? WithRole : "true");
             await api.MergePatchAsync(ResourceTypes.ControlPlaneNodes, null, wanted.Name, patch, cancellationToken);
         }
 
         if (wanted.Kubelet is { } staged && staged != StagedKubelet.NameOn(node.Metadata))
         {
-            var patch = Metadata("annotations", StagedKubelet.Annotation, staged);
+            var patch = MetadataPatch.Annotation(StagedKubelet.Annotation, staged);
             await api.MergePatchAsync(ResourceTypes.ControlPlaneNodes, null, wanted.Name, patch, cancellationToken);
         }
 
@@ -162,7 +161,7 @@ public static class WorkstationRequestHandler
                     ResourceTypes.Nodes,
                     null,
                     wanted.Name,
-                    Metadata("labels", WellKnownNames.ZoneLabel, zone),
+                    MetadataPatch.Label(WellKnownNames.ZoneLabel, zone),
                     cancellationToken
                 );
             }
@@ -170,9 +169,6 @@ public static class WorkstationRequestHandler
 
         return changes;
     }
-
-    internal static JsonObject Metadata(string map, string key, string value) =>
-        new() { ["metadata"] = new JsonObject { [map] = new JsonObject { [key] = value } } };
 
     private static NodeInfo MemberOf(ControlPlaneNode node, ControlPlane cluster, IEnumerable<NodePool> pools, KubeNode? kubelet)
     {

@@ -74,7 +74,11 @@ public sealed class ApplyTests(FreshNodes fresh)
             (await workstation.CpctlAsync("etcd", "defrag", Hostile, "--dry-run", $"--host=admin@{cp1.Address}")).Says(2, Hostile);
             Assert.Equal("", await cp1.BashAsync("ls /ran /home/admin/ran 2>/dev/null || true"));
 
-            await WriteAsync([cp1], (spec, _) => spec["archives"] = new JsonObject { ["prune"] = false });
+            await WriteAsync([cp1], (spec, hosts) =>
+            {
+                spec["archives"] = new JsonObject { ["prune"] = false };
+                hosts["proxy"] = new JsonObject { ["url"] = "http://127.0.0.1:3128" };
+            });
             await SetPasswordAsync("second");
             (await workstation.ApplyAsync()).Says(
                 0,
@@ -88,11 +92,20 @@ public sealed class ApplyTests(FreshNodes fresh)
                 (await w1.BashAsync("cat /var/lib/kubelet/config.json")).Contains("second", StringComparison.Ordinal) ? null : "it has not"
             );
             Assert.False((bool)(await cp1.ControlPlaneAsync())["spec"]!["archives"]!["prune"]!);
+            await cp1.BashAsync("grep -qa HTTPS_PROXY=http://127.0.0.1:3128 /proc/$(pidof containerd)/environ");
+
+            // etcd's log shows that the runtime's restart held the grant.
+            await cp1.BashAsync("""grep -qa '"operation":"RuntimeRestart"' /var/lib/etcd/member/wal/*.wal""");
 
             // An earlier release has left the cluster without the mark.
             await cp1.KubectlAsync("annotate controlplane cluster cpctl.dev/follows-credentials-");
+            await SetPasswordAsync("");
+            (await workstation.ApplyAsync("--prune", "--dry-run")).Says(
+                0,
+                $"node w1 ({w1.Address}): removed",
+                "no registry in it has credentials"
+            );
             await SetPasswordAsync("first");
-            (await workstation.ApplyAsync("--prune", "--dry-run")).Says(0, $"node w1 ({w1.Address}): removed");
             Assert.Equal("cp1 w1", await cp1.NodeNamesAsync());
             (await workstation.ApplyAsync("--prune")).Says(
                 0,
