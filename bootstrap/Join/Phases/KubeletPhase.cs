@@ -159,7 +159,7 @@ internal sealed class KubeletPhase(JoinContext joining, PhaseJournal journal) : 
                 try
                 {
                     revision = await TryRevisionAsync(token);
-                    return revision is null ? "the operator has not assigned a revision to this node yet" : null;
+                    return revision is null ? "the operator assigns one as soon as a running node has tried the latest" : null;
                 }
                 catch (InvalidDataException e)
                 {

@@ -12,6 +12,7 @@ public sealed class DeletedControlPlaneNodeFinderTests
 {
     [Theory]
     [InlineData("cp1=4 cp2=3", "cp1 cp2 cp3", "cp3=3")] // in the middle of a rollout: the older revision
+    [InlineData("cp1=4 cp2=0", "cp1 cp3", "cp3=4")] // a joining node has no revision yet
     [InlineData("cp1=4", "cp1 cp2 cp3", "cp2=4 cp3=4")]
     [InlineData("cp1=4 cp2=4 cp3=4", "cp1 cp2 cp3", "")]
     [InlineData("cp1=4", "cp1 bootstrap", "")] // the temporary member of an install
