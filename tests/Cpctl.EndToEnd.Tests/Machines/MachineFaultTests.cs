@@ -68,11 +68,11 @@ public sealed class MachineFaultTests(FreshNodes nodes)
                 var version = (string)(await first.ControlPlaneAsync())["spec"]!["version"]!;
                 foreach (var worker in workers)
                     await InstallOtherPackageAsync(worker, version[1..]);
-                await first.KubectlAsync($"cordon {workers[1].Name}");
+                await first.KubectlAsync($"cordon {first.Name} {workers[1].Name}");
                 await first.KubectlAsync($"create deployment guarded --image={SharedCluster.PauseImage}");
                 await first.KubectlAsync("create poddisruptionbudget guarded --selector=app=guarded --min-available=1");
                 await first.KubectlAsync("wait --for=condition=Available deployment/guarded --timeout=120s");
-                await first.KubectlAsync($"uncordon {workers[1].Name}");
+                await first.KubectlAsync($"uncordon {first.Name} {workers[1].Name}");
 
                 await pool.ApplyAsync("kubelet: {source: {type: Package}}\ndrain: {kubeletUpgrades: Always, timeout: 10s}");
 

@@ -72,9 +72,11 @@ internal sealed class ContentSeed(string folder)
         try
         {
             await ImportAsync(toolchain, work, cancellationToken);
-            // The test program of another lane may have been faster.
-            if (!Directory.Exists(seed))
-                Directory.Move(work, seed);
+            Directory.Move(work, seed);
+        }
+        catch (IOException) when (Directory.Exists(seed))
+        {
+            // The test program of another lane was faster.
         }
         finally
         {
