@@ -39,10 +39,8 @@ internal static class HostProxyResolver
         var lines = string.Concat(host.Variables.Select(variable => $"Environment=\"{Escape(variable)}\"\n"));
         var dropIn = lines.Length == 0 ? "" : $"# Written by cpctl apply. Set proxy in the cluster file's Hosts.\n[Service]\n{lines}";
         var hash = lines.Length == 0 ? null : Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(dropIn)));
-        string[] restart = host is { IsNode: true, IsControlPlane: true, Facts.IsResetting: false }
-            ? ["cpctl", "for-workstation", "restart-runtime"]
-            : ["systemctl", "restart"];
-        return facts["proxy-drop-in"] == hash ? null : HostScripts.Named("proxy", [facts["runtime"]!, dropIn, .. restart]);
+        var gated = host is { IsNode: true, IsControlPlane: true, Facts.IsResetting: false } ? "gated" : "";
+        return facts["proxy-drop-in"] == hash ? null : HostScripts.Named("proxy", facts["runtime"]!, dropIn, gated);
     }
 
     /// <summary>Escapes text for a quoted value of a systemd unit, where % begins a specifier.</summary>

@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Gives a container runtime its proxy variables: proxy.sh UNIT DROP-IN RESTART-COMMAND...
+# Gives a container runtime its proxy variables: proxy.sh UNIT DROP-IN [gated].
 # An empty drop-in removes them. Containers keep running.
 drop_in=/etc/systemd/system/$1.service.d/zz-cpctl-proxy.conf
 mkdir -p "${drop_in%/*}"
@@ -12,7 +12,11 @@ else
   rm -f "$drop_in"
 fi
 systemctl daemon-reload
-unit=$1
-shift 2
-! systemctl --quiet is-active "$unit" || "$@" "$unit"
+if systemctl --quiet is-active "$1"; then
+  if [ "${3:-}" = gated ]; then
+    cpctl for-workstation restart-runtime "$1"
+  else
+    systemctl restart "$1"
+  fi
+fi
 rm /run/cpctl-proxy-pending
