@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Diagnostics;
 using System.Globalization;
+using System.Runtime.InteropServices;
 using Cpctl.NodeLocal;
 using Cpctl.Simulation.Contracts;
 using Cpctl.Simulation.Scenarios;
@@ -44,6 +45,10 @@ root.Validators.Add(given =>
 });
 root.SetAction(Run);
 DefaultTrustStore.Disable();
+
+// A simulated cpctl command would take these signals as its own: its story would fail, and the run would continue.
+using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, _ => Environment.Exit(130));
+using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, _ => Environment.Exit(143));
 
 // The scheduler must be called from outside the thread pool, so nothing here is asynchronous.
 try
