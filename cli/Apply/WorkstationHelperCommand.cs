@@ -67,11 +67,15 @@ internal static class WorkstationHelperCommand
                 await services.Console.Out.WriteAsync(await KubeProxyRestart.RunAsync(cri, cancellationToken));
             }
         );
-        var unit = new Argument<string>("unit");
-        var runtime = new Command("restart-runtime", "Restarts this control-plane node's container runtime, under the gate.") { unit };
+        var (unit, script) = (new Argument<string>("unit"), new Argument<string>("script"));
+        var runtime = new Command("restart-runtime", "Restarts this node's container runtime, under the gate.") { unit, script };
         runtime.SetAction(
             (parsed, cancellationToken) =>
-                new RuntimeRestart(services, services.Console.Out.WriteLineAsync).RunAsync(parsed.GetRequiredValue(unit), cancellationToken)
+                new RuntimeRestart(services, services.Console.Out.WriteLineAsync).RunAsync(
+                    parsed.GetRequiredValue(unit),
+                    parsed.GetRequiredValue(script),
+                    cancellationToken
+                )
         );
         var request = new Argument<string>("request");
         var backup = new Command("backup", "Lists a bucket, or opens a backup, and reports its last write.") { request };

@@ -62,9 +62,7 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
     /// been demoted again while it was offline, and still hold control-plane keys.
     /// </summary>
     public IEnumerable<RemoteHost> ControlPlaneNodes =>
-        Fleet
-            .Working.Where(host => host is { IsNode: true, IsControlPlane: true, Facts.IsResetting: false })
-            .OrderBy(host => host.Entry.Role == NodeRole.Worker);
+        Fleet.Working.Where(host => host.RunsControlPlane).OrderBy(host => host.Entry.Role == NodeRole.Worker);
 
     private bool HasChanged => !_isDryRun && (Changes.Count > 0 || Fleet.Hosts.Any(host => host.Changes.Count > 0));
 

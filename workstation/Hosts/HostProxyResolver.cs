@@ -39,7 +39,7 @@ internal static class HostProxyResolver
         var lines = string.Concat(host.Variables.Select(variable => $"Environment=\"{Escape(variable)}\"\n"));
         var dropIn = lines.Length == 0 ? "" : $"# Written by cpctl apply. Set proxy in the cluster file's Hosts.\n[Service]\n{lines}";
         var hash = lines.Length == 0 ? null : Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(dropIn)));
-        var gated = host is { IsNode: true, IsControlPlane: true, Facts.IsResetting: false } ? "gated" : "";
+        var gated = host.RunsControlPlane ? "gated" : "";
         return facts["proxy-drop-in"] == hash ? null : HostScripts.Named("proxy", facts["runtime"]!, dropIn, gated);
     }
 

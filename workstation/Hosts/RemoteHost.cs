@@ -71,6 +71,9 @@ internal sealed class RemoteHost(HostEntry entry, IHostProgress progress)
 
     public bool IsControlPlane => Role == NodeRole.ControlPlane;
 
+    /// <summary>Whether the host is a control-plane node already, and is not being reset.</summary>
+    public bool RunsControlPlane => IsNode && IsControlPlane && !Facts!.IsResetting;
+
     /// <summary>The options that pass the planned name and address to preflight, bootstrap, join and restore.</summary>
     public IEnumerable<string> Naming =>
         (Entry.NodeIP ?? Facts?.Node?.Ip ?? DefaultIp) is { } ip ? [$"--node-name={Name}", $"--node-ip={ip}"] : [$"--node-name={Name}"];

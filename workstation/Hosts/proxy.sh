@@ -3,20 +3,16 @@
 # An empty drop-in removes them. Containers keep running.
 drop_in=/etc/systemd/system/$1.service.d/zz-cpctl-proxy.conf
 mkdir -p "${drop_in%/*}"
+trap 'rm -f "$drop_in.new"' EXIT
+(umask 077 && printf %s "$2" >"$drop_in.new")
 # Until the runtime has restarted, survey.sh must not take the new file for the running setting.
-touch /run/cpctl-proxy-pending
-if [ -n "$2" ]; then
-  (umask 077 && printf %s "$2" >"$drop_in.new")
-  mv "$drop_in.new" "$drop_in"
-else
-  rm -f "$drop_in"
-fi
+change="touch /run/cpctl-proxy-pending
+if [ -s '$drop_in.new' ]; then mv '$drop_in.new' '$drop_in'; else rm -f '$drop_in'; fi
 systemctl daemon-reload
-if systemctl --quiet is-active "$1"; then
-  if [ "${3:-}" = gated ]; then
-    cpctl for-workstation restart-runtime "$1"
-  else
-    systemctl restart "$1"
-  fi
+if systemctl --quiet is-active '$1'; then systemctl restart '$1'; fi
+rm /run/cpctl-proxy-pending"
+if [ "${3:-}" = gated ] && systemctl --quiet is-active "$1"; then
+  cpctl for-workstation restart-runtime "$1" "$change"
+else
+  eval "$change"
 fi
-rm /run/cpctl-proxy-pending

@@ -15,7 +15,8 @@ namespace Cpctl.Workstation.OnNode;
 /// <param name="report">Prints what the restart waits for.</param>
 public sealed class RuntimeRestart(NodeServices services, Func<string, Task> report)
 {
-    public async Task RunAsync(string unit, CancellationToken cancellationToken)
+    /// <param name="script">Shell commands that change the runtime's settings and restart it. A refusal leaves both undone.</param>
+    public async Task RunAsync(string unit, string script, CancellationToken cancellationToken)
     {
         using var etcd = NodeEtcdAccess.Open(services);
         var view = await etcd.ObserveAsync(cancellationToken);
@@ -23,7 +24,7 @@ public sealed class RuntimeRestart(NodeServices services, Func<string, Task> rep
             new(NodeIdentity.TryLoad(services.Paths)!.Name, DisruptionKinds.RuntimeRestart, unit, StopsEtcd: false),
             async () =>
             {
-                if (await services.Host.ErrorAsync("systemctl", ["restart", unit], cancellationToken) is { } why)
+                if (await services.Host.ErrorAsync("sh", ["-ec", script], cancellationToken) is { } why)
                     throw new CpctlException(ExitCode.Failed, $"{unit} did not restart", why, $"Read `journalctl -u {unit}` on the host.");
             },
             cancellationToken

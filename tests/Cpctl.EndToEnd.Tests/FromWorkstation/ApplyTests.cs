@@ -95,7 +95,7 @@ public sealed class ApplyTests(FreshNodes fresh)
             await cp1.BashAsync("grep -qa HTTPS_PROXY=http://127.0.0.1:3128 /proc/$(pidof containerd)/environ");
 
             // etcd's log shows that the runtime's restart held the grant.
-            await cp1.BashAsync("""grep -qa '"operation":"RuntimeRestart"' /var/lib/etcd/member/wal/*.wal""");
+            await cp1.BashAsync("""grep -qa '"holder":{"claim":{[^}]*"RuntimeRestart"' /var/lib/etcd/member/wal/*.wal""");
 
             // An earlier release has left the cluster without the mark.
             await cp1.KubectlAsync("annotate controlplane cluster cpctl.dev/follows-credentials-");

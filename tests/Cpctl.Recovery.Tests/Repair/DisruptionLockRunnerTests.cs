@@ -30,6 +30,28 @@ public sealed class DisruptionLockRunnerTests
         Assert.True((await new GateClient(etcd, time).ReadAsync([], TestContext.Current.CancellationToken)).Record.IsEmpty);
     }
 
+    [Fact]
+    public async Task Run_ARolloutHoldsTheGrant_ARuntimeRestartWaitsForIt()
+    {
+        var (etcd, time, token) = (new MemoryStore(View(1, 3)), new FakeTimeProvider(), TestContext.Current.CancellationToken);
+        var (gate, rollout) = (new GateClient(etcd, time), new DisruptionRequest("cp3", DisruptionKinds.Rollout, "5"));
+        Assert.True((await gate.AskAsync(rollout, [], DisruptionApiInputs.None, token)).IsAllowed);
+        var (told, step) = (new TaskCompletionSource<string>(), new TaskCompletionSource());
+
+        var restart = new DisruptionLockRunner(etcd, [], time, line => Task.FromResult(told.TrySetResult(line))).RunAsync(
+            new DisruptionRequest("cp2", DisruptionKinds.RuntimeRestart, "containerd", StopsEtcd: false),
+            () => Task.FromResult(step.TrySetResult()),
+            token
+        );
+
+        Assert.False(step.Task.IsCompleted);
+        Assert.Contains("cp3", await told.Task, StringComparison.Ordinal);
+        await gate.ReleaseAsync(rollout, [], token);
+        time.Advance(TimeSpan.FromSeconds(1));
+        await restart;
+        Assert.True(step.Task.IsCompleted);
+    }
+
     private static ClusterView View(ulong leader, ulong third) =>
         new()
         {

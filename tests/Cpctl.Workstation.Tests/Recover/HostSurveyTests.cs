@@ -113,6 +113,17 @@ public sealed class HostSurveyTests : IDisposable
         Assert.Matches("^[0-9a-f]{64}$", (await SurveyAsync())[fact]);
     }
 
+    [Fact]
+    public async Task ProxyChange_TheGateRefuses_LeavesNoFile()
+    {
+        var change = HostScripts.Named("proxy", "containerd", "[Service]", "gated").ToSubshell();
+
+        Assert.Equal(3, (await RunAsync($"systemctl() {{ :; }}\ncpctl() {{ return 3; }}\n{change}")).ExitCode);
+
+        Assert.Null((await SurveyAsync())["proxy-drop-in"]);
+        Assert.Empty(Directory.GetFiles(Paths.At("etc/systemd/system/containerd.service.d")));
+    }
+
     private Task<ProgramRunResult> RunAsync(string script)
     {
         foreach (var place in new[] { "var/lib/", "etc/", "run/cpctl-", "proc/self/mounts" })
