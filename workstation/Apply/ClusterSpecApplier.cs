@@ -86,7 +86,7 @@ internal sealed class ClusterSpecApplier(
                 run.Notes.Add("The file's settings can be checked only when the endpoint has left the virtual address.");
         }
 
-        if (RequireAccepted(found, isDryRun: true).Refusals.Count > 0)
+        if (RequireAccepted(found).Refusals.Count > 0)
             run.Notes.Add($"No setting or pool is applied while the cluster refuses changes: {string.Join(' ', found.Refusals)}");
 
         // Open firewalls first, because a rollout or a promotion may need further ports.
@@ -123,7 +123,7 @@ internal sealed class ClusterSpecApplier(
         await StageAsync(found, version, cancellationToken);
         var answer = isDryRun
             ? found
-            : RequireAccepted(await apiHost.AskAsync(run.Request(file.Objects, isDryRun: false), cancellationToken), isDryRun: false);
+            : RequireAccepted(await apiHost.AskAsync(run.Request(file.Objects, isDryRun: false), cancellationToken));
         run.Changes.AddRange(answer.Changes);
         if (answer.CredentialsNote is { } note)
             run.Notes.Add(note);
@@ -179,7 +179,7 @@ internal sealed class ClusterSpecApplier(
             Reason = $"the trial of {UpgradeStatusFormatter.OfTrial(trial)}",
         };
 
-    private static ClusterResponse RequireAccepted(ClusterResponse answer, bool isDryRun) =>
+    private static ClusterResponse RequireAccepted(ClusterResponse answer) =>
         !answer.IsRefused
             ? answer
             : throw new CpctlException(
@@ -187,11 +187,7 @@ internal sealed class ClusterSpecApplier(
                 "the cluster would not accept the file's settings",
                 string.Join('\n', answer.Refusals),
                 "Correct the file, and run the same command again. "
-                    + (
-                        !isDryRun && answer.Changes.Contains(RegistryCredentialsApplier.Change, StringComparer.Ordinal)
-                            ? "Only the registry credentials were changed."
-                            : "No setting was changed."
-                    )
+                    + (answer.HasWrittenCredentials ? "Only the registry credentials were changed." : "No setting was changed.")
             );
 
     private async Task<RolloutReport> RolloutAsync(CancellationToken cancellationToken)

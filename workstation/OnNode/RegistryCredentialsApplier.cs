@@ -12,8 +12,6 @@ namespace Cpctl.Workstation.OnNode;
 /// <summary>Keeps the cluster's registry credentials equal to the cluster file's. The operator rolls out a change.</summary>
 internal sealed class RegistryCredentialsApplier(KubernetesClient api, string file)
 {
-    public const string Change = "registry credentials";
-
     /// <summary>
     /// Marks a cluster whose credentials have been equal to the file's. Earlier releases read the file only for a new cluster, so an older
     /// file may name a revoked password. The mark is on the ControlPlane, because each write of the Secret starts a rollout.

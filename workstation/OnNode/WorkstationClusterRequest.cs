@@ -44,6 +44,9 @@ internal sealed record ClusterResponse(
     /// </summary>
     public bool IsRefused { get; init; }
 
+    /// <summary>Whether the registry credentials were replaced, which happens before the objects can be refused.</summary>
+    public bool HasWrittenCredentials { get; init; }
+
     /// <summary>Why the cluster keeps other registry credentials than the request's; null if it does not.</summary>
     public string? CredentialsNote { get; init; }
 

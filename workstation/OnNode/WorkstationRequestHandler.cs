@@ -72,7 +72,7 @@ public static class WorkstationRequestHandler
             : ([], []);
         var isRefused = refusals.Count > 0 && changes.Count > 0;
         if (credentials.Changes)
-            changes.Add(RegistryCredentialsApplier.Change);
+            changes.Add("registry credentials");
         foreach (var node in isRefused ? [] : nodes)
         {
             if (request.Placements.FirstOrDefault(placement => placement.Name == node.Metadata.Name) is { } wanted)
@@ -110,6 +110,7 @@ public static class WorkstationRequestHandler
         )
         {
             IsRefused = isRefused,
+            HasWrittenCredentials = credentials.Changes && !request.IsDryRun,
             CredentialsNote = credentials.Note,
             Version = cluster.Status?.Version,
             Trial = cluster.Status?.Upgrade?.Trial,
