@@ -158,10 +158,18 @@ internal sealed class KubeletPhase(JoinContext joining, PhaseJournal journal) : 
             {
                 try
                 {
-                    revision = await TryRevisionAsync(token);
-                    return revision is null ? "the operator assigns one as soon as a running node has tried the latest" : null;
+                    var node = await joining.Api.TryGetAsync(ResourceTypes.ControlPlaneNodes, null, joining.Input.Node.Name, token);
+                    if (node is null)
+                        return $"the ControlPlaneNode {joining.Input.Node.Name} does not exist";
+                    if (node.Spec.TargetRevision == 0)
+                        return "the operator assigns one as soon as a running node has tried the latest";
+                    var name = RevisionSecret.NameOf(node.Spec.TargetRevision);
+                    if (await joining.Api.TryGetAsync(ResourceTypes.Secrets, RevisionSecret.Namespace, name, token) is not { } secret)
+                        return $"the Secret {RevisionSecret.Namespace}/{name} does not exist";
+                    revision = RevisionSecret.ReadVerified(secret, joining.Signers);
+                    return null;
                 }
-                catch (InvalidDataException e)
+                catch (Exception e) when (e is InvalidDataException or KubernetesTransportException or KubernetesApiException)
                 {
                     return e.Message;
                 }
@@ -171,26 +179,5 @@ internal sealed class KubeletPhase(JoinContext joining, PhaseJournal journal) : 
             cancellationToken
         );
         return revision!;
-    }
-
-    private async Task<Revision?> TryRevisionAsync(CancellationToken cancellationToken)
-    {
-        try
-        {
-            var node = await joining.Api.TryGetAsync(ResourceTypes.ControlPlaneNodes, null, joining.Input.Node.Name, cancellationToken);
-            if (node is null)
-                return null;
-            var secret = await joining.Api.TryGetAsync(
-                ResourceTypes.Secrets,
-                RevisionSecret.Namespace,
-                RevisionSecret.NameOf(node.Spec.TargetRevision),
-                cancellationToken
-            );
-            return secret is null ? null : RevisionSecret.ReadVerified(secret, joining.Signers);
-        }
-        catch (Exception e) when (e is KubernetesTransportException or KubernetesApiException)
-        {
-            return null;
-        }
     }
 }
