@@ -31,7 +31,7 @@ public sealed class GrowthTests
     }
 
     [Fact]
-    [Trait("Category", "Full")]
+    [Trait("Category", "Long")]
     public void Rest_AHundredTimesTheWorkers_CausesTheSameReconcilesAndRequests()
     {
         var (few, many) = (AtRest(10), AtRest(Workers));
@@ -85,6 +85,9 @@ public sealed class GrowthTests
     {
         using var simulated = new SimulatedOperator(workers);
         simulated.Start();
+
+        // The first status adds an entry to the history.
+        simulated.Pass(5 * Moment);
         var rest = simulated.Pass(Round);
         Assert.Empty(simulated.Failures);
         return rest;
