@@ -156,7 +156,7 @@ public sealed record ControlPlaneInSnapshot(ControlPlane ControlPlane, IReadOnly
     {
         try
         {
-            return JsonSerializer.Deserialize(value, type) ?? throw new JsonException("it is empty");
+            return NullItems.Reject(JsonSerializer.Deserialize(value, type), type) ?? throw new JsonException("it is empty");
         }
         catch (JsonException e)
         {

@@ -38,12 +38,10 @@ internal sealed class ApiRequestSender(ApiConnection connection, TimeSpan limit,
                 var json = (JsonTypeInfo<TResult>)serializers.Options.GetTypeInfo(typeof(TResult));
                 using var response = await sent;
 
-                // Skip the check for null in lists if the response is untyped JSON, because an arbitrary object may hold free-form values.
                 if (typeof(TResult) == typeof(JsonObject))
                     return (TResult)(object)StrictJson.ParseObject(await response.Content.ReadAsByteArrayAsync(token));
                 await using var stream = await response.Content.ReadAsStreamAsync(token);
-                await using var answer = new NullRejectingJsonStream(stream);
-                return await JsonSerializer.DeserializeAsync(answer, json, token)
+                return NullItems.Reject(await JsonSerializer.DeserializeAsync(stream, json, token), json)
                     ?? throw new KubernetesTransportException($"The answer to {method} {path} is empty.", null);
             },
             cancellationToken

@@ -139,7 +139,7 @@ internal sealed class StaticPodReaders : IDisposable
     {
         try
         {
-            return ClientAnswer.Holds(input) ? JsonSerializer.Deserialize(input, type) : null;
+            return NullItems.Reject(JsonSerializer.Deserialize(input, type), type);
         }
         catch (JsonException)
         {

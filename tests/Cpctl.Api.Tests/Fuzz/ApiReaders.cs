@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.WebSockets;
 using System.Text;
 using System.Text.Json;
+using System.Text.Json.Serialization.Metadata;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
@@ -244,12 +245,8 @@ internal sealed class ApiReaders : IDisposable
             FuzzedReader.Texts($$"""{"metadata":{"resourceVersion":"5","continue":"x"},"items":{{items}}}"""),
             input =>
             {
-                using var stream = new NullRejectingJsonStream(new MemoryStream(input));
-                _ = JsonSerializer
-                    .DeserializeAsync(stream, type.Serializers.Options.GetTypeInfo(typeof(ResourceList<T>)))
-                    .AsTask()
-                    .GetAwaiter()
-                    .GetResult();
+                var json = (JsonTypeInfo<ResourceList<T>>)type.Serializers.Options.GetTypeInfo(typeof(ResourceList<T>));
+                _ = NullItems.Reject(JsonSerializer.Deserialize(input, json), json);
             },
             typeof(JsonException)
         );

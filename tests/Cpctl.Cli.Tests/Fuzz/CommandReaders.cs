@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json;
+using System.Text.Json.Serialization.Metadata;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Bootstrap.Install;
@@ -129,7 +130,8 @@ internal sealed class CommandReaders : IDisposable
     {
         try
         {
-            return ClientAnswer.Holds(input) ? (T?)JsonSerializer.Deserialize(input, ApiJson.Default.GetTypeInfo(typeof(T))!) : null;
+            var type = (JsonTypeInfo<T>)ApiJson.Default.GetTypeInfo(typeof(T))!;
+            return NullItems.Reject(JsonSerializer.Deserialize(input, type), type);
         }
         catch (JsonException)
         {

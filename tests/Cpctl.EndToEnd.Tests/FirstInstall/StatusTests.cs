@@ -18,6 +18,31 @@ public sealed class StatusTests(SharedCluster cluster)
         Assert.Contains("DataPlaneReady", table.Output, StringComparison.Ordinal);
     }
 
+    /// <summary>The API server stores a lone dash of a YAML list as null. This policy is incomplete, so no rollout begins.</summary>
+    [Fact]
+    public async Task Status_AFreeFormListHasNull_NamesTheInvalidField()
+    {
+        var node = cluster.Nodes[0];
+        await SetPolicyAsync("""{"rules":[null]}""");
+        try
+        {
+            await Eventually.HoldsAsync("the status names the field", TimeSpan.FromMinutes(1), async () =>
+            {
+                var status = await node.CpctlAsync("status");
+                return status.Output.Contains("spec.apiServer.auditPolicy", StringComparison.Ordinal) ? null : status.Output + status.Error;
+            });
+        }
+        finally
+        {
+            await SetPolicyAsync("null");
+        }
+
+        await ControlPlaneHealth.IsWholeAsync(cluster.Nodes);
+
+        Task SetPolicyAsync(string policy) =>
+            node.KubectlAsync($$"""patch controlplane cluster --type merge -p '{"spec": {"apiServer": {"auditPolicy": {{policy}} } } }'""");
+    }
+
     [Fact]
     [Trait("Category", "Full")]
     public async Task Status_ApiDown_AnswersFromTheAgent()

@@ -192,7 +192,12 @@ internal sealed class RecoveryReaders : IDisposable
                 typeof(InvalidDataException)
             )
             {
-                Kept = ["""{"spec":{},"spec":{}}""", """{"spec":{},"\ud800":1}"""],
+                Kept =
+                [
+                    """{"spec":{},"spec":{}}""",
+                    """{"spec":{},"\ud800":1}""",
+                    controlPlane.Replace("\"conditions\":[", "\"conditions\":[null,", StringComparison.Ordinal),
+                ],
             },
         ];
     }
