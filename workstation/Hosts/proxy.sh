@@ -7,7 +7,8 @@ trap 'rm -f "$drop_in.new"' EXIT
 (umask 077 && printf %s "$2" >"$drop_in.new")
 # Until the runtime has restarted, survey.sh must not take the new file for the running setting.
 change="touch /run/cpctl-proxy-pending
-if [ -s '$drop_in.new' ]; then mv '$drop_in.new' '$drop_in'; else rm -f '$drop_in'; fi
+mv '$drop_in.new' '$drop_in'
+[ -s '$drop_in' ] || rm '$drop_in'
 systemctl daemon-reload
 if systemctl --quiet is-active '$1'; then systemctl restart '$1'; fi
 rm /run/cpctl-proxy-pending"
