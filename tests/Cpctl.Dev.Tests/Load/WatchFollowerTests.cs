@@ -15,11 +15,7 @@ public sealed class WatchFollowerTests
         using var end = new CancellationTokenSource();
         using var server = new Watches([Added("one", 7), Gone, Added("one", 7) + "\n" + Added("two", 9)], end);
         using var http = new HttpClient(server);
-        var follower = new WatchFollower(
-            new ApiRoute("watch", () => "server", KeepsConnection: true),
-            http,
-            new LoadClock(TimeProvider.System)
-        );
+        var follower = Follower(http);
 
         await follower.RunAsync(end.Token);
 
@@ -28,11 +24,28 @@ public sealed class WatchFollowerTests
         Assert.Equal([null, null], follower.Log.Attempts().Select(attempt => attempt.Failure));
     }
 
+    [Fact]
+    public async Task Run_TheOpeningTimesOut_CountsAFailureAndOpensAgain()
+    {
+        using var end = new CancellationTokenSource();
+        using var server = new Watches([null, Added("one", 7)], end);
+        using var http = new HttpClient(server);
+        var follower = Follower(http);
+
+        await follower.RunAsync(end.Token);
+
+        Assert.Equal(["one"], follower.Seen());
+        Assert.Equal(["watch: timed out", null], follower.Log.Attempts().Select(attempt => attempt.Failure));
+    }
+
+    private static WatchFollower Follower(HttpClient http) =>
+        new(new ApiRoute("watch", () => "server", KeepsConnection: true), http, new LoadClock(TimeProvider.System));
+
     private static string Added(string name, int version) =>
         $$$$"""{"type":"ADDED","object":{"metadata":{"name":"{{{{name}}}}","resourceVersion":"{{{{version}}}}"}}}""";
 
-    /// <summary>Answers each opening with the next body, and ends the follower after the last.</summary>
-    private sealed class Watches(string[] bodies, CancellationTokenSource end) : HttpMessageHandler
+    /// <summary>Answers each opening with the next body, or a timeout for null, and ends the follower after the last.</summary>
+    private sealed class Watches(string?[] bodies, CancellationTokenSource end) : HttpMessageHandler
     {
         public List<string?> From { get; } = [];
 
@@ -42,7 +55,8 @@ public sealed class WatchFollowerTests
             if (From.Count > bodies.Length)
                 await end.CancelAsync();
             cancellationToken.ThrowIfCancellationRequested();
-            return new HttpResponseMessage(HttpStatusCode.OK) { Content = new StringContent(bodies[From.Count - 1], Encoding.UTF8) };
+            var body = bodies[From.Count - 1] ?? throw new TaskCanceledException("timed out");
+            return new HttpResponseMessage(HttpStatusCode.OK) { Content = new StringContent(body, Encoding.UTF8) };
         }
     }
 }

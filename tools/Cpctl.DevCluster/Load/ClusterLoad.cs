@@ -207,7 +207,7 @@ public sealed class ClusterLoad : IAsyncDisposable
         _watches.AddRange(
             fronts.Select(way => new WatchFollower(
                 new ApiRoute($"{way.Name} watch", () => way.Host, KeepsConnection: true),
-                Own(_access.User.Connect(true, Timeout.InfiniteTimeSpan)),
+                Own(_access.User.Connect(true, _options.RequestTimeout)),
                 Clock
             ))
         );

@@ -8,6 +8,7 @@ namespace Cpctl.DevCluster.Load;
 /// Watches the objects that the load creates, like an informer. When a watch ends, it resumes from the last event. On 410 Gone, which a
 /// newly started server returns for older revisions, it starts over from the current state.
 /// </summary>
+/// <param name="http">Its timeout limits only the opening of a watch, which hangs if the address moves during the handshake.</param>
 public sealed class WatchFollower(ApiRoute route, HttpClient http, LoadClock clock)
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
@@ -59,7 +60,7 @@ public sealed class WatchFollower(ApiRoute route, HttpClient http, LoadClock clo
             {
                 _version = null;
             }
-            catch (HttpRequestException e)
+            catch (Exception e) when (e is HttpRequestException or OperationCanceledException)
             {
                 Log.Add(new Attempt(started, clock.Now, IsWrite: false, $"watch: {e.GetBaseException().Message}"));
             }
