@@ -50,6 +50,12 @@ public sealed class ServiceTests(SharedCluster cluster)
             );
             await node.BashAsync("curl -sS -m 3 --cacert /etc/kubernetes/pki/ca.crt https://10.96.0.1/livez");
         }
+        await Eventually.HoldsAsync("every node's pod is ready", Limit, async () =>
+            await first.KubectlAsync("-n service-test get daemonset answers -o jsonpath={.status.numberReady}") is var ready
+            && ready.Trim() == $"{cluster.Nodes.Count}"
+                ? null
+                : $"{ready} are"
+        );
         var pods = await first.ListAsync("pods", "service-test");
         Assert.Equal(cluster.Nodes.Count, pods.Count);
         foreach (var pod in pods)
