@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Cpctl.Api.Contract.Resources;
 
-namespace Cpctl.Api.Tests;
+namespace Cpctl.Api.Tests.Contract.Resources;
 
 [Trait("Category", "Unit")]
 public sealed class NullItemsTests
