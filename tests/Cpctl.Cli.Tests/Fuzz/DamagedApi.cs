@@ -26,7 +26,6 @@ internal sealed class DamagedApi : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await _end.CancelAsync();
-        _listener.Stop();
         await _serving;
         _listener.Dispose();
         _end.Dispose();
@@ -41,7 +40,7 @@ internal sealed class DamagedApi : IAsyncDisposable
                 using var client = await _listener.AcceptTcpClientAsync(_end.Token);
                 await AnswerAsync(client.GetStream());
             }
-            catch (Exception e) when (e is OperationCanceledException or SocketException or IOException or ObjectDisposedException)
+            catch (Exception e) when (e is OperationCanceledException or SocketException or IOException)
             {
                 // The client went, or the test is over.
             }
