@@ -124,6 +124,24 @@ public sealed class HostSurveyTests : IDisposable
         Assert.Empty(Directory.GetFiles(Paths.At("etc/systemd/system/containerd.service.d")));
     }
 
+    [Theory]
+    [InlineData("")]
+    [InlineData("gated")]
+    public async Task ProxyChange_ToNoProxy_RemovesTheFileAndRestartsTheRuntime(string mode)
+    {
+        var dropIn = Paths.At("etc/systemd/system/containerd.service.d/zz-cpctl-proxy.conf");
+        TemporaryNode.Write(dropIn, "[Service]");
+        Directory.CreateDirectory(Paths.At("run"));
+        var change = HostScripts.Named("proxy", "containerd", "", mode).ToSubshell();
+
+        var run = await RunAsync($"systemctl() {{ echo \"$*\"; }}\ncpctl() {{ eval \"$4\"; }}\n{change}");
+
+        Assert.Equal(0, run.ExitCode);
+        Assert.Contains("restart containerd", run.Output, StringComparison.Ordinal);
+        Assert.Null((await SurveyAsync())["proxy-drop-in"]);
+        Assert.Empty(Directory.GetFiles(Path.GetDirectoryName(dropIn)!));
+    }
+
     private Task<ProgramRunResult> RunAsync(string script)
     {
         foreach (var place in new[] { "var/lib/", "etc/", "run/cpctl-", "proc/self/mounts" })
