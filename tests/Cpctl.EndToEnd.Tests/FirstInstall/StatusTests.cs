@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Cpctl.EndToEnd.Tests.Rollouts;
 
 namespace Cpctl.EndToEnd.Tests.FirstInstall;
 
@@ -23,7 +24,9 @@ public sealed class StatusTests(SharedCluster cluster)
     public async Task Status_AFreeFormListHasNull_NamesTheInvalidField()
     {
         var node = cluster.Nodes[0];
-        await SetPolicyAsync("""{"rules":[null]}""");
+        await cluster
+            .Edit()
+            .SetAsync("apiServer", "auditPolicy", JsonNode.Parse("""{"rules":[null]}"""), TestContext.Current.CancellationToken);
         try
         {
             await Eventually.HoldsAsync("the status names the field", TimeSpan.FromMinutes(1), async () =>
@@ -34,13 +37,10 @@ public sealed class StatusTests(SharedCluster cluster)
         }
         finally
         {
-            await SetPolicyAsync("null");
+            await cluster.Edit().SetAsync("apiServer", "auditPolicy", null, TestContext.Current.CancellationToken);
         }
 
         await ControlPlaneHealth.IsWholeAsync(cluster.Nodes);
-
-        Task SetPolicyAsync(string policy) =>
-            node.KubectlAsync($$"""patch controlplane cluster --type merge -p '{"spec": {"apiServer": {"auditPolicy": {{policy}} } } }'""");
     }
 
     [Fact]

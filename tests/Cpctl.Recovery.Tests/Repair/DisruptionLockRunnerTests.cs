@@ -36,7 +36,7 @@ public sealed class DisruptionLockRunnerTests
         var (etcd, time, token) = (new MemoryStore(View(1, 3)), new FakeTimeProvider(), TestContext.Current.CancellationToken);
         var (gate, rollout) = (new GateClient(etcd, time), new DisruptionRequest("cp3", DisruptionKinds.Rollout, "5"));
         Assert.True((await gate.AskAsync(rollout, [], DisruptionApiInputs.None, token)).IsAllowed);
-        var (told, step) = (new TaskCompletionSource<string>(), new TaskCompletionSource());
+        var (told, step, limit) = (new TaskCompletionSource<string>(), new TaskCompletionSource(), TimeSpan.FromMinutes(1));
 
         var restart = new DisruptionLockRunner(etcd, [], time, line => Task.FromResult(told.TrySetResult(line))).RunAsync(
             new DisruptionRequest("cp2", DisruptionKinds.RuntimeRestart, "containerd", StopsEtcd: false),
@@ -45,10 +45,10 @@ public sealed class DisruptionLockRunnerTests
         );
 
         Assert.False(step.Task.IsCompleted);
-        Assert.Contains("cp3", await told.Task, StringComparison.Ordinal);
+        Assert.Contains("cp3", await told.Task.WaitAsync(limit, TimeProvider.System, token), StringComparison.Ordinal);
         await gate.ReleaseAsync(rollout, [], token);
         time.Advance(TimeSpan.FromSeconds(1));
-        await restart;
+        await restart.WaitAsync(limit, TimeProvider.System, token);
         Assert.True(step.Task.IsCompleted);
     }
 
