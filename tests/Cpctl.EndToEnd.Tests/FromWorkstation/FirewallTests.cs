@@ -20,6 +20,7 @@ public sealed class FirewallTests(FreshNodes fresh)
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
+    [Trait("Category", "Full")]
     public Task Apply_FirewalldAndUfw_AreOpenedForTheClusterAndStillLimit6443() =>
         fresh.WithWorkstationAsync(async workstation =>
         {
