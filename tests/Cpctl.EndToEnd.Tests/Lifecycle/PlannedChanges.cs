@@ -9,7 +9,8 @@ namespace Cpctl.EndToEnd.Tests.Lifecycle;
 internal static class PlannedChanges
 {
     /// <summary>The rotation of the cluster's authority waits eight minutes for pods and clients.</summary>
-    private static readonly TimeSpan RotationLimit = TimeSpan.FromMinutes(20);
+    /// <summary>The limit for a change that goes from node to node.</summary>
+    private static readonly TimeSpan ChangeLimit = TimeSpan.FromMinutes(20);
 
     /// <summary>Upgrades to the current cpctl by an edit of the file. The backup after it reaches the workstation.</summary>
     public static async Task UpgradeAsync(this LongLivedCluster cluster)
@@ -55,7 +56,7 @@ internal static class PlannedChanges
         await cluster.ApplyAsync();
 
         await cluster.First.RehearsedAsync(release.Version, "Passed");
-        await Eventually.HoldsAsync($"{release.Version} is installed", LongLivedCluster.Limit, async () =>
+        await Eventually.HoldsAsync($"{release.Version} is installed", ChangeLimit, async () =>
         {
             var updates = (await cluster.First.ControlPlaneAsync())["status"]!["updates"];
             Assert.Empty(updates?["failed"]?.AsArray() ?? []);
@@ -73,7 +74,7 @@ internal static class PlannedChanges
         var old = await cluster.First.BashAsync($"cat {file}");
 
         (await cluster.First.CpctlAsync("certs", "rotate", name, "--no-wait")).EnsureSuccess();
-        await RotationSteps.IsCompleteAsync(cluster.First, RotationLimit);
+        await RotationSteps.IsCompleteAsync(cluster.First, ChangeLimit);
 
         var files = await Task.WhenAll(cluster.ControlPlane.Select(node => node.BashAsync($"cat {file}")));
         // The last long word of such a file is Base64 that belongs to the key alone.
