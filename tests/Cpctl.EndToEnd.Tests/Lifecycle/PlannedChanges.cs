@@ -8,8 +8,7 @@ namespace Cpctl.EndToEnd.Tests.Lifecycle;
 /// <summary>The stages of the lifecycle that an administrator asks for: upgrades, rotations and growth.</summary>
 internal static class PlannedChanges
 {
-    /// <summary>The rotation of the cluster's authority waits eight minutes for pods and clients.</summary>
-    /// <summary>The limit for a change that goes from node to node.</summary>
+    /// <summary>The limit for a change that goes from node to node. The cluster CA's rotation alone waits eight minutes.</summary>
     private static readonly TimeSpan ChangeLimit = TimeSpan.FromMinutes(20);
 
     /// <summary>Upgrades to the current cpctl by an edit of the file. The backup after it reaches the workstation.</summary>
