@@ -31,12 +31,17 @@ internal sealed class ProxiedApiConnection(Socket client, Socket socket, Uri ser
     {
         try
         {
-            await using var source = new NetworkStream(from);
-            await using var target = new NetworkStream(to);
-            await source.CopyToAsync(target, BufferSize, CancellationToken.None);
+            // A NetworkStream can't be made of a socket that the other direction has already shut down.
+            var buffer = new byte[BufferSize].AsMemory();
+            while (await from.ReceiveAsync(buffer, CancellationToken.None) is > 0 and var count)
+            {
+                for (var sent = 0; sent < count; )
+                    sent += await to.SendAsync(buffer[sent..count], CancellationToken.None);
+            }
+
             to.Shutdown(SocketShutdown.Send);
         }
-        catch (Exception e) when (e is IOException or SocketException or ObjectDisposedException)
+        catch (Exception e) when (e is SocketException or ObjectDisposedException)
         {
             // Close both sides, so that neither keeps waiting for the other.
             Dispose();

@@ -49,6 +49,22 @@ public sealed class LocalEndpointTests : IDisposable
     }
 
     [Fact]
+    public async Task Connection_TheClientHasFinishedSendingBeforeItStarts_PassesTheAnswer()
+    {
+        var client = Own(new NetworkStream(await OpenAsync(_first), ownsSocket: true));
+        client.Socket.Shutdown(SocketShutdown.Send);
+        var connection = Own(new ProxiedApiConnection(await _first.AcceptAsync(Cancellation), await OpenAsync(_second), UrlOf(_second)));
+        var server = Own(new NetworkStream(await _second.AcceptAsync(Cancellation), ownsSocket: true));
+
+        _ = connection.RunAsync(Cancellation);
+
+        Assert.Equal(0, await ReadToEndAsync(server));
+        await PassAsync(server, client);
+
+        static Task<Socket> OpenAsync(Socket listener) => UpstreamSocket.ConnectAsync("127.0.0.1", UrlOf(listener).Port, Cancellation);
+    }
+
+    [Fact]
     public async Task Connect_TheFirstServerIsDown_LeadsToTheNextAndLeavesItOut()
     {
         var endpoint = Start();
