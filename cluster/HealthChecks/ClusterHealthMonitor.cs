@@ -13,7 +13,21 @@ public sealed class ClusterHealthMonitor(ClusterHealthRule rule, ClusterHealthCa
     public static ControllerAccessDeclaration Declaration { get; } =
         new(
             "outcome-checks",
-            Reads: ["ControlPlane", "ControlPlaneNode", "Node", "Lease", "DaemonSet", "Deployment", "Pod", "Event", "NetworkPolicy"],
+            Reads:
+            [
+                "ControlPlane",
+                "ControlPlaneNode",
+                "Node",
+                "Lease",
+                "DaemonSet",
+                "Deployment",
+                "Pod",
+                "Event",
+                "NetworkPolicy",
+                "Service",
+                "ClusterRole",
+                "ClusterRoleBinding",
+            ],
             Writes: []
         );
 

@@ -11,7 +11,7 @@ namespace Cpctl.Cluster.HealthChecks;
 /// Derives conditions from checks that the cluster really works, for example that pods get scheduled. Lasting faults of the control plane
 /// go to Degraded. Faults of kube-proxy, DNS and workers go to DataPlaneReady, which does not block updates.
 /// </summary>
-/// <param name="reapply">Asks for the manifests to be applied again, after a workload has disappeared.</param>
+/// <param name="reapply">Asks for the manifests to be applied again, after an object of kube-proxy or DNS has disappeared.</param>
 public sealed class ClusterHealthRule(IKubernetesClient client, Action reapply, TimeProvider time) : IConditionRule
 {
     /// <summary>

@@ -19,7 +19,7 @@ internal sealed class HealthCheckInputReader(IKubernetesClient client, Action re
 
     private readonly StuckDeploymentFinder _deployments = new(client);
     private readonly HashSet<string> _seen = new(StringComparer.Ordinal);
-    private int _addOns;
+    private readonly AddOnDeletionDetector _deletions = new(client);
     private long? _longQueueAt;
 
     public async Task<IReadOnlyList<TimedFinding>> CheckAsync(ObservedCluster cluster, CancellationToken cancellationToken)
@@ -37,9 +37,8 @@ internal sealed class HealthCheckInputReader(IKubernetesClient client, Action re
             .. await ReadAsync(ResourceTypes.DaemonSets, cluster, cancellationToken),
             .. await ReadAsync(ResourceTypes.Deployments, cluster, cancellationToken),
         ];
-        if (addOns.Length < _addOns)
+        if (await _deletions.HasNewDeletionAsync(addOns, cancellationToken))
             reapply();
-        _addOns = addOns.Length;
         _seen.UnionWith(addOns.Select(addOn => addOn.Set));
         findings.AddRange(AddOnHealthCheck.Missing(cluster, addOns, _seen));
         findings.AddRange(addOns.SelectMany(addOn => AddOnHealthCheck.Of(cluster, addOn)));

@@ -2,6 +2,7 @@ using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
 using Cpctl.Cluster.HealthChecks;
+using Cpctl.Cluster.Manifests;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Cpctl.Cluster.Tests.HealthChecks;
@@ -26,6 +27,7 @@ internal sealed class WatchedCluster
         PutPod("coredns", "cp2");
         PutWorkload("kube-proxy");
         PutWorkload("coredns");
+        PutRolesAndServices();
     }
 
     public FakeTimeProvider Time { get; } = new();
@@ -82,6 +84,27 @@ internal sealed class WatchedCluster
         };
         KubeNodes.Add(node);
         return node;
+    }
+
+    /// <summary>Stores these objects of kube-proxy and DNS under the names that the product's templates give them.</summary>
+    public void PutRolesAndServices()
+    {
+        foreach (var template in new[] { "kube-proxy.yaml", "coredns.yaml" })
+        {
+            using var text = new StreamReader(typeof(ClusterHealthRule).Assembly.GetManifestResourceStream(template)!);
+            var objects = ManifestParser.Read(template, text.ReadToEnd()).Select(ManifestObjectReference.Of);
+            foreach (var one in objects.Where(one => one.Kind is "ClusterRole" or "ClusterRoleBinding" or "Service"))
+            {
+                var type = ResourceTypes.Any(one.Identity.Group, "v1", Declarations.PluralOf(one.Kind), one.Namespace is not null);
+                Api.Put(
+                    type,
+                    new MetadataOnlyObject
+                    {
+                        Metadata = new() { Namespace = one.Namespace, Name = one.Name },
+                    }
+                );
+            }
+        }
     }
 
     public void PutWorkload(string name, long generation = 1)
