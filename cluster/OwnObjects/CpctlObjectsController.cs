@@ -110,13 +110,15 @@ public sealed partial class CpctlObjectsController(
             await EnsureRightsAsync(cancellationToken);
     }
 
-    /// <summary>Reports why cpctl's namespace is stuck in Terminating. A standby operator checks only if it has a problem.</summary>
+    /// <summary>Reports or ends a stuck deletion of cpctl's namespace. A standby operator checks only if it has a problem.</summary>
     private async Task CheckNamespaceAsync(OperatorStatus now, CancellationToken cancellationToken)
     {
         var stored = now is { Leads: false, Problem: null }
             ? null
-            : await TryReadAsync<JsonObject>(async () => await client.GetObjectAsync(StuckNamespaceReporter.Path, cancellationToken));
-        StuckNamespaceReporter.Report(stored);
+            : await TryReadAsync<JsonObject>(async () => await client.GetObjectAsync(StuckNamespace.Path, cancellationToken));
+        StuckNamespace.Report(stored);
+        if (stored is not null && StuckNamespace.AwaitsOnlyDiscovery(stored))
+            await administrate(admin => StuckNamespace.FinalizeAsync(admin, stored, cancellationToken));
     }
 
     private async Task EnsureRightsAsync(CancellationToken cancellationToken)

@@ -1,11 +1,12 @@
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.KubeClient;
 using Cpctl.KubeClient.Runtime;
 
 namespace Cpctl.Cluster.OwnObjects;
 
-/// <summary>Explains why cpctl's namespace is stuck in Terminating. Nothing can be recreated in it until it is gone.</summary>
-internal static class StuckNamespaceReporter
+/// <summary>Explains or ends a stuck deletion of cpctl's namespace. Nothing can be recreated in it until it is gone.</summary>
+internal static class StuckNamespace
 {
     public const string Path = $"/api/v1/namespaces/{WellKnownNames.SystemNamespace}";
 
@@ -24,6 +25,38 @@ internal static class StuckNamespaceReporter
             FailureTracker.Current?.Succeeded(Activity);
     }
 
+    /// <summary>
+    /// Whether the namespace is empty, and stays only because Kubernetes can't ask some aggregated API, such as that of a metrics server
+    /// that is down. Objects of that API are not orphaned if the deletion ends without it, because cpctl recreates the namespace.
+    /// </summary>
+    public static bool AwaitsOnlyDiscovery(JsonObject stored) =>
+        stored["metadata"]?["deletionTimestamp"] is not null
+        && stored["metadata"]!["finalizers"] is null
+        && stored["spec"]?["finalizers"] is JsonArray and [var finalizer]
+        && (string?)finalizer == "kubernetes"
+        && Obstacles(stored).Select(condition => (string?)condition["type"]).ToList() is ["NamespaceDeletionDiscoveryFailure"];
+
+    /// <summary>Ends the deletion by removing the finalizer of Kubernetes, unless the namespace has changed since it was read.</summary>
+    public static async Task FinalizeAsync(IKubernetesClient admin, JsonObject stored, CancellationToken cancellationToken)
+    {
+        var version = (string?)stored["metadata"]!["resourceVersion"];
+        var finalized = new Namespace
+        {
+            Metadata = new() { Name = WellKnownNames.SystemNamespace, ResourceVersion = version },
+        };
+        try
+        {
+            await admin.ReplaceSubresourceAsync(ResourceTypes.Namespaces, finalized, "finalize", cancellationToken);
+        }
+        catch (KubernetesApiException e) when (e.IsNotFound || e.IsConflict)
+        {
+            // Another operator was faster, or the next pass tries again.
+        }
+    }
+
+    private static IEnumerable<JsonNode> Obstacles(JsonObject stored) =>
+        (stored["status"]?["conditions"]?.AsArray() ?? []).OfType<JsonNode>().Where(condition => (string?)condition["status"] == "True");
+
     /// <returns>What the namespace controller waits for; null unless the namespace is being deleted and something blocks that.</returns>
     private static string? Problem(JsonObject? stored)
     {
@@ -32,9 +65,7 @@ internal static class StuckNamespaceReporter
 
         List<string> causes =
         [
-            .. from condition in stored["status"]?["conditions"]?.AsArray() ?? []
-            where (string?)condition?["status"] == "True"
-            select condition["message"]?.ToString(),
+            .. from condition in Obstacles(stored) select condition["message"]?.ToString(),
             .. from finalizer in stored["metadata"]!["finalizers"]?.AsArray() ?? [] select $"it has the finalizer {finalizer}",
         ];
         return causes.Count == 0

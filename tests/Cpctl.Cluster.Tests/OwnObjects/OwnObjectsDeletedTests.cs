@@ -387,7 +387,7 @@ public sealed class OwnObjectsDeletedTests : IDisposable
     public async Task Round_TheNamespaceStaysTerminating_SaysWhatHoldsItUntilItIsGone()
     {
         FailureTracker.Current = _failures;
-        _api.Raw[StuckNamespaceReporter.Path] = """
+        _api.Raw[StuckNamespace.Path] = """
             {
               "metadata": { "deletionTimestamp": "2026-01-02T03:04:05Z" },
               "status": { "conditions": [
@@ -406,7 +406,7 @@ public sealed class OwnObjectsDeletedTests : IDisposable
         );
         Assert.Contains("kubectl describe namespace cpctl-system", failure.Remedy, StringComparison.Ordinal);
 
-        _api.Raw.Remove(StuckNamespaceReporter.Path);
+        _api.Raw.Remove(StuckNamespace.Path);
         await RoundsAsync(1);
         Assert.Empty(_failures.Lasting);
     }
