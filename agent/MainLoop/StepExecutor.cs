@@ -148,6 +148,8 @@ internal sealed class StepExecutor(
                 parts.Memory.Update(state => state.Committed(revision));
                 parts.KubeletBinaries.Prune(node.Target.KubeletBinary);
                 revisions.Prune([revision, .. parts.Memory.State.Previous is { } previous ? [previous] : Array.Empty<long>()]);
+                if (parts.Upkeep is { } upkeep)
+                    await upkeep.RunAfterCommitAsync(cancellationToken);
                 break;
             case ApplyStep.FallBack fallBack:
                 var reason = await failures.DescribeAsync(fallBack, node, cancellationToken);

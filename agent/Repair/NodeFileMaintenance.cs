@@ -80,6 +80,15 @@ internal sealed class NodeFileMaintenance(
         }
     }
 
+    /// <summary>
+    /// Checks the files at once. Until then, a newly committed revision and a new node's credentials have no spare copies.
+    /// </summary>
+    public Task RunAfterCommitAsync(CancellationToken cancellationToken)
+    {
+        (_compared, _stamps) = (null, null);
+        return RunAsync(cancellationToken);
+    }
+
     /// <inheritdoc cref="StaleMountTracker.Observe"/>
     public IReadOnlyList<string> StaleMountsOf(IReadOnlyList<RuntimePod> runs) => _mounts.Observe(runs);
 

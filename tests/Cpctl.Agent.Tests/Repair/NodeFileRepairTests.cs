@@ -93,9 +93,15 @@ public sealed class NodeFileRepairTests : IDisposable
     [InlineData(null)]
     [InlineData("")]
     [InlineData(Garbage)]
-    public async Task EachFileThatAnAgentNeedsToStart_DamagedWhileNoneRuns_IsRestoredByTheHost(string? damage)
+    public async Task EachFileThatAnAgentNeedsToStart_DamagedRightAfterTheFirstCommit_IsRestoredByTheHost(string? damage)
     {
-        await _node.AfterFirstRevisionAsync();
+        _node.AfterBootstrap();
+        for (var turn = 0; _node.State.LastGood is null; turn++)
+        {
+            Assert.True(turn < 130, "nothing was committed");
+            await _node.TurnAsync();
+        }
+
         _node.Reboot();
         string[] files =
         [
