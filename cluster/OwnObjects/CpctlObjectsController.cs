@@ -117,8 +117,11 @@ public sealed partial class CpctlObjectsController(
             ? null
             : await TryReadAsync<JsonObject>(async () => await client.GetObjectAsync(StuckNamespace.Path, cancellationToken));
         StuckNamespace.Report(stored);
-        if (stored is not null && StuckNamespace.AwaitsOnlyDiscovery(stored))
-            await administrate(admin => StuckNamespace.FinalizeAsync(admin, stored, cancellationToken));
+        if (stored is null || !StuckNamespace.AwaitsOnlyDiscovery(stored))
+            return;
+
+        LogFinalizing(logger);
+        await administrate(admin => StuckNamespace.FinalizeAsync(admin, stored, cancellationToken));
     }
 
     private async Task EnsureRightsAsync(CancellationToken cancellationToken)
@@ -338,4 +341,7 @@ public sealed partial class CpctlObjectsController(
 
     [LoggerMessage(6312, LogLevel.Warning, "Secret signers had nothing for this node; the signers are sealed to it again.")]
     private static partial void LogSealed(ILogger logger);
+
+    [LoggerMessage(6315, LogLevel.Warning, "Only a failing aggregated API keeps cpctl's namespace terminating; removing its finalizer.")]
+    private static partial void LogFinalizing(ILogger logger);
 }
