@@ -57,5 +57,14 @@ public sealed class RecoveryFiles(NodePaths paths)
     /// </summary>
     public string Leaving => Path.Combine(paths.EtcdDataDirectory, "before");
 
+    /// <summary>Renames and then deletes the working directory: a half-deleted one could make the next recovery skip its work.</summary>
+    public void Delete()
+    {
+        if (Directory.Exists(Finished))
+            Directory.Delete(Finished, recursive: true);
+        Directory.Move(paths.RecoveryDirectory, Finished);
+        Directory.Delete(Finished, recursive: true);
+    }
+
     private string In(string name) => Path.Combine(paths.RecoveryDirectory, name);
 }

@@ -13,6 +13,9 @@ namespace Cpctl.Bootstrap.Repair;
 /// </summary>
 public sealed class HostRepair
 {
+    /// <summary>How long a recovery can be continued after the cluster has started on its new data.</summary>
+    private static readonly TimeSpan Resumable = TimeSpan.FromDays(1);
+
     private readonly NodeServices _services;
     private readonly NodePaths _paths;
     private readonly Action<string> _log;
@@ -56,6 +59,7 @@ public sealed class HostRepair
             problems.Add(e is CpctlException refusal ? $"{refusal.What}: {refusal.Why}" : e.Message);
         }
 
+        DeleteAbandonedRecovery();
         if (IsRecovering())
             return problems;
 
@@ -74,6 +78,25 @@ public sealed class HostRepair
 
         using var free = NodeOperationLock.TryTake(_paths);
         return free is null;
+    }
+
+    /// <summary>
+    /// Deletes the files of a recovery or in-place restore that was cut off after it had started the agent again. They would block other
+    /// restores, the repair of the agent and the pruning of archives.
+    /// </summary>
+    private void DeleteAbandonedRecovery()
+    {
+        var files = new RecoveryFiles(_paths);
+        if (!files.IsRebuilt || _services.Time.GetUtcNow().UtcDateTime - File.GetLastWriteTimeUtc(files.Rebuilt) < Resumable)
+            return;
+
+        using var withoutCommand = NodeOperationLock.TryTake(_paths);
+        using var withoutAgent = FileLock.TryAcquire(_paths.AgentLock);
+        if (withoutCommand is null || withoutAgent is not null)
+            return;
+
+        files.Delete();
+        _log("deleted the working files of a recovery that the agent has finished");
     }
 
     /// <summary>

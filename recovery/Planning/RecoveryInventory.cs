@@ -59,6 +59,9 @@ public sealed record SurvivingMember(ulong Term, ulong Index, IReadOnlyList<stri
 
     /// <summary>Whether the node refuses the recovery because it sees an etcd majority or a working cluster.</summary>
     public bool SeesQuorum { get; init; }
+
+    /// <summary>Whether the node's member is a learner or was removed. It can't recover the cluster, but what it sees counts.</summary>
+    public bool HasNoVote { get; init; }
 }
 
 /// <summary>A backup that could be restored: a bundle, or a point in time that a bundle and its segments reach.</summary>
@@ -75,7 +78,7 @@ public sealed record BackupCandidate(string Location, string? At, LastEtcdWrite?
     /// <summary>The names and addresses of the backup's nodes; null whenever <see cref="Version"/> is null.</summary>
     public IReadOnlyList<NodeNaming>? Nodes { get; init; }
 
-    /// <summary>A warning about a deletion in progress at the backup's point in time; null if none, or the backup was not opened.</summary>
+    /// <summary>A warning of a failed change or an unfinished deletion in the backup; null if none, or the backup was not opened.</summary>
     public string? Warning { get; init; }
 
     /// <summary>Whether the user asked for this backup by name.</summary>

@@ -21,11 +21,12 @@ public static class RecoveryPlanner
         }
 
         var disks = ranking.Ranked.Where(option => option.Disk is { Damage: null }).ToList();
+        var newestVoter = disks.Find(option => !option.Disk!.HasNoVote);
         var open = ranking.Ranked.Where(option => Obstacle(option, inventory) is null).ToList();
 
         // Without usable etcd data, prefer the backup destination even if it could not be listed: no copy elsewhere can be newer.
         var bound = disks.Find(option => HostOf(option, inventory).IsAsked || (option.Disk!.IsResumed && IsOfLastEpoch(option, disks)));
-        var chosen = bound ?? (disks.Count == 0 ? open.Find(option => option.Time is null) : null) ?? open.FirstOrDefault();
+        var chosen = bound ?? (newestVoter is null ? open.Find(option => option.Time is null) : null) ?? open.FirstOrDefault();
         var instead =
             bound is null ? null
             : bound.Disk!.IsResumed ? $"the recovery on {bound.Host} is unfinished"
@@ -53,7 +54,7 @@ public static class RecoveryPlanner
         {
             Stopped = [.. inventory.Hosts.Where(host => chosen is not null && MustStop(host, chosen)).Select(host => host.Name)],
             Refusal = NotLost(disks, chosen)
-                ?? Partition(inventory, bound ?? disks.FirstOrDefault())
+                ?? Partition(inventory, bound ?? newestVoter)
                 ?? OutOfReach(inventory, disks, chosen)
                 ?? Objection(chosen)
                 ?? UnusedMoment(inventory, chosen),
@@ -81,7 +82,7 @@ public static class RecoveryPlanner
     private static string? Obstacle(RecoveryOption option, RecoveryInventory inventory) =>
         option switch
         {
-            { Disk: { } disk } => disk.Damage,
+            { Disk: { } disk } => disk.Damage ?? (disk.HasNoVote ? "its member is not a voter" : null),
             { Backup.Damage: { } damage } => damage,
             { Host: null, Backup.Host: { } holder } => $"{holder} can't run the restore; copy it here, and name it with --backup",
             { Host: null } => "no control-plane host is free for a restore",

@@ -27,14 +27,15 @@ public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
         using var etcd = NodeEtcdAccess.Open(services);
         var node = NodeIdentity.TryLoad(services.Paths)!;
         using var only = NodeOperationLock.Take(services.Paths);
-        var record = SavedRecoverySettings.TryLoad(services.Paths);
-        if (InPlaceRestoreRecord.TryLoad(services.Paths) is { } begun)
+        var reader = new QuorumObserver(services.Paths, node, etcd.Pool, services.Time);
+        var isLostAgain = await reader.IsLostAgainAsync(cancellationToken);
+        var record = isLostAgain ? null : SavedRecoverySettings.TryLoad(services.Paths);
+        if (!isLostAgain && InPlaceRestoreRecord.TryLoad(services.Paths) is { } begun)
             throw begun.UnfinishedError();
         if (arguments.Abort)
             return await AbortAsync(record, node, cancellationToken);
         if (AbortMarker.Objection(new RecoveryFiles(services.Paths), "the recovery", "cpctl recover quorum --abort") is { } givenUp)
             throw givenUp;
-        var reader = new QuorumObserver(services.Paths, node, etcd.Pool, services.Time);
         var acts = arguments is { Yes: true, DryRun: false };
         if (record is not null && !acts)
             return Unfinished(record);
@@ -54,6 +55,8 @@ public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
             if (!acts)
                 return QuorumRecoveryPlanText.Of(situation, services.Paths.EtcdDataDirectory, weighed) + "\n";
             dialog.Note(weighed);
+            if (isLostAgain)
+                new RecoveryFiles(services.Paths).Delete();
             record = Begin(situation, options);
         }
 
@@ -70,7 +73,9 @@ public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
     public async Task<SurvivingMember> AssessAsync(CancellationToken cancellationToken)
     {
         var content = EtcdDataSummary.TryRead(services.Paths.EtcdDataDirectory, cancellationToken);
-        if (SavedRecoverySettings.TryLoad(services.Paths) is { } begun)
+        using var etcd = NodeEtcdAccess.Open(services);
+        var reader = new QuorumObserver(services.Paths, NodeIdentity.TryLoad(services.Paths)!, etcd.Pool, services.Time);
+        if (SavedRecoverySettings.TryLoad(services.Paths) is { } begun && !await reader.IsLostAgainAsync(cancellationToken))
         {
             return new(content?.Log.LastTerm ?? 0, content?.Log.LastIndex ?? 0, begun.AbsentAreOff, Objection: null, IsResumed: true)
             {
@@ -79,8 +84,6 @@ public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
             };
         }
 
-        using var etcd = NodeEtcdAccess.Open(services);
-        var reader = new QuorumObserver(services.Paths, NodeIdentity.TryLoad(services.Paths)!, etcd.Pool, services.Time);
         try
         {
             var situation = await reader.ReadAsync(cancellationToken);
@@ -108,6 +111,7 @@ public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
             LastWrite = content?.LastWrite,
             Present = [.. situation.OtherSurvivors.Select(voter => voter.Name)],
             SeesQuorum = QuorumRecoveryRule.NotNeeded(situation) is not null,
+            HasNoVote = !situation.Voters.Any(voter => voter.IsThisNode),
         };
 
     /// <summary>

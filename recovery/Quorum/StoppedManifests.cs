@@ -21,7 +21,7 @@ internal sealed class StoppedManifests(NodePaths paths, RecoveryFiles files)
     [ComponentNames.Agent, ComponentNames.Operator, ComponentNames.ApiServer, ComponentNames.Etcd, ComponentNames.Scheduler];
 
     /// <summary>The names of a component's static pods whose manifests a recovery has moved out of the kubelet's directory.</summary>
-    public IReadOnlyList<string> PodsOf(string component) => Directory.Exists(files.Manifests) ? In(files.Manifests, component) : [];
+    public IReadOnlyList<string> PodsOf(string component) => In(files.Manifests, component);
 
     /// <summary>The text of a static pod manifest that a recovery has moved out of the kubelet's directory.</summary>
     public string Text(string podName) => File.ReadAllText(Path.Combine(files.Manifests, podName + ".yaml"));
@@ -43,16 +43,17 @@ internal sealed class StoppedManifests(NodePaths paths, RecoveryFiles files)
 
     public void PutBack() => PutBack(Order);
 
+    /// <summary>Skips a component that the agent has taken to another revision since an interrupted run put it back.</summary>
     public void PutBack(params IReadOnlyList<string> components)
     {
-        foreach (var pod in components.SelectMany(PodsOf))
+        var unchanged = components.Where(component => !In(paths.ManifestsDirectory, component).Except(PodsOf(component)).Any());
+        foreach (var pod in unchanged.SelectMany(PodsOf))
             AtomicFile.Write(paths.Manifest(pod), Text(pod), FileModes.Secret);
     }
 
     private static List<string> In(string directory, string component) =>
         [
-            .. Directory
-                .EnumerateFiles(directory, "*.yaml")
+            .. (Directory.Exists(directory) ? Directory.EnumerateFiles(directory, "*.yaml") : [])
                 .Where(path =>
                     !Path.GetFileName(path).StartsWith('.') && PureCalls.Current.Call(File.ReadAllText(path), ComponentOf) == component
                 )

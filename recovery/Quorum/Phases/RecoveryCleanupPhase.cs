@@ -11,12 +11,7 @@ internal sealed class RecoveryCleanupPhase(RecoveryContext recovery) : IPhase
 
     public Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
     {
-        // Rename the working directory before deleting it: a half-deleted one could make the next recovery skip its work.
-        var done = recovery.Files.Finished;
-        if (Directory.Exists(done))
-            Directory.Delete(done, recursive: true);
-        Directory.Move(recovery.Paths.RecoveryDirectory, done);
-        Directory.Delete(done, recursive: true);
+        recovery.Files.Delete();
         return Task.CompletedTask;
     }
 }

@@ -88,6 +88,23 @@ public sealed class HostRepairTests : IDisposable
         Assert.Equal(other is "command" or "left", _commands.Count == 0);
     }
 
+    [Theory]
+    [InlineData(25, true, false)]
+    [InlineData(25, false, true)]
+    [InlineData(1, true, true)]
+    public async Task Recovery_CutOffAfterTheDataWasReplaced_IsForgottenAfterADayIfTheAgentRuns(int hours, bool agentRuns, bool isKept)
+    {
+        var recovery = new RecoveryFiles(Paths);
+        TemporaryNode.Write(recovery.InPlaceRecord);
+        TemporaryNode.Write(recovery.Rebuilt);
+        File.SetLastWriteTimeUtc(recovery.Rebuilt, File.GetLastWriteTimeUtc(recovery.Rebuilt).AddHours(-hours));
+        using var agent = agentRuns ? FileLock.TryAcquire(Paths.AgentLock) : null;
+
+        Assert.Empty(await RepairAsync());
+
+        Assert.Equal(isKept, Directory.Exists(Paths.RecoveryDirectory));
+    }
+
     [Fact]
     public async Task Machine_AfterAReset_IsLeftAlone()
     {

@@ -27,6 +27,18 @@ public sealed class RecoveryPlannerTests
     }
 
     [Fact]
+    public void Judge_ALearnerHasTheNewestDisk_NamesItAndUsesTheNextBest()
+    {
+        var learner = Node(4, 101, disk => disk with { HasNoVote = true, Objection = "not a voter" });
+
+        foreach (var decision in new[] { Judge([Node(1, 100), learner]), Judge([learner], Backup(100)) })
+        {
+            Assert.Equal((At(100).Time, "cp4", null), (decision.Chosen!.Time, Assert.Single(decision.Stopped), decision.Refusal));
+            Assert.EndsWith("1s NEWER, but its member is not a voter", Line(decision), StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
     public void Judge_OnlyAnOlderSurvivorSeesAMajority_IsRefused() =>
         Assert.Contains(
             "cp2: not lost",
@@ -154,7 +166,9 @@ public sealed class RecoveryPlannerTests
         var decision = Judge([Node(3, 100) with { IsAsked = true }], Backup(second) with { Damage = damage });
 
         Assert.Equal(("cp3", pauses), (decision.Chosen!.Disk is null ? null : "cp3", QuorumRecoveryRule.PausesBackups(decision)));
-        Assert.Equal(pauses, QuorumRecoveryPlanText.Of(decision, At(200).Time!.Value).Contains("backup resume", StringComparison.Ordinal));
+        var plan = QuorumRecoveryPlanText.Of(decision, At(200).Time!.Value);
+        Assert.Contains($"1m40s ago. Every later write is lost.\nNot used: the backup b{second}", plan, StringComparison.Ordinal);
+        Assert.Equal(pauses, plan.Contains("backup resume", StringComparison.Ordinal));
     }
 
     private static string Line(RecoveryDecision decision) => Assert.Single(RecoveryOptionText.Rejected(decision));

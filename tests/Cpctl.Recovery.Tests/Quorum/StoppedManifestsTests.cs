@@ -44,6 +44,12 @@ public sealed class StoppedManifestsTests : IDisposable
         manifests.PutBack();
 
         Assert.Equal(before, Read());
+
+        // Continued after a rollout: no second etcd appears.
+        File.Move(_node.Paths.Manifest("etcd-r3"), _node.Paths.Manifest("etcd-r4"));
+        manifests.PutBack();
+
+        Assert.False(File.Exists(_node.Paths.Manifest("etcd-r3")));
     }
 
     private Dictionary<string, string> Read() =>
