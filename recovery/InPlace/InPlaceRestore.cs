@@ -91,6 +91,8 @@ public sealed class InPlaceRestore(BackupOpenDependencies access, IUserDialog di
                 dialog.Note(pointInTime.Derivation);
             if (arguments.Yes)
                 dialog.Note(plan.RevivedAccess);
+            foreach (var warning in arguments.Yes ? backup.Warnings : [])
+                dialog.Warn(warning);
             if (arguments.Yes && plan is { Versions: not null, VersionNote: { } note })
                 dialog.Note(note);
             record = new InPlaceRestoreRecord(

@@ -54,7 +54,12 @@ public static class BackupRestoreCheck
         try
         {
             var opened = await open();
-            return new(listed.Location, listed.At, opened.LastWrite) { Version = opened.Version, Warning = opened.Warning };
+            return new(listed.Location, listed.At, opened.LastWrite)
+            {
+                Version = opened.Version,
+                Nodes = opened.Nodes,
+                Warning = opened.Warning,
+            };
         }
         catch (CpctlException e)
         {
@@ -110,7 +115,8 @@ public static class BackupRestoreCheck
             var deletions = new List<string>();
             var facts = ControlPlaneInSnapshot.Read(bundle.Snapshot, TerminatingObjectFinder.Collect(bundle, deletions), cancellationToken);
             NodeNaming[] nodes = [.. facts.Nodes.Select(node => new NodeNaming(node.Metadata.Name!, node.Spec.Ip))];
-            return backup with { Version = facts.ControlPlane.Spec.Version, Nodes = nodes, Warning = deletions.FirstOrDefault() };
+            var warning = FailedChangeWarning.Of(facts).Concat(deletions).FirstOrDefault();
+            return backup with { Version = facts.ControlPlane.Spec.Version, Nodes = nodes, Warning = warning };
         }
         catch (InvalidDataException)
         {

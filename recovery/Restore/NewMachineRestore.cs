@@ -161,6 +161,8 @@ public sealed class NewMachineRestore(BackupOpenDependencies access, IUserDialog
             dialog.Confirm($"{cluster.Plan(request)}\n{revivedAccess}");
         else if (!request.IsResumed)
             dialog.Note(revivedAccess);
+        foreach (var warning in arguments.Yes && cluster is OpenedBackup backup ? backup.Warnings : [])
+            dialog.Warn(warning);
         var phases = RestorePhaseNames.Of(takesOver: request.Record.Restored?.TakenOver is not null);
         return await dialog.ShowAsync(
             phases,

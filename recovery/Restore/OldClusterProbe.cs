@@ -16,21 +16,29 @@ internal static class OldClusterProbe
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(3);
 
     /// <param name="members">The members listed in the backup.</param>
-    /// <param name="authorities">The cluster's etcd CAs. A server whose certificate is from another CA is ignored.</param>
+    /// <param name="authorities">The cluster's etcd CAs.</param>
     /// <param name="canYield">Whether the old nodes run cpctl, so that the error can suggest --take-over.</param>
+    /// <param name="warn">Receives the servers of other CAs. Nothing tells another cluster from this one after a rotation.</param>
     /// <exception cref="CpctlException">Exit code 3: an old etcd member answers.</exception>
     public static async Task RefuseRunningAsync(
         IEnumerable<EtcdMemberListEntry> members,
         CaKeyRing authorities,
         bool canYield,
+        Action<string> warn,
         CancellationToken cancellationToken
     )
     {
-        var living = await RespondingUrlsAsync(
-            members.Where(member => !member.IsLearner).SelectMany(member => member.ClientUrls),
-            authorities,
-            cancellationToken
-        );
+        var urls = members.Where(member => !member.IsLearner).SelectMany(member => member.ClientUrls);
+        var byTrust = await ProbeAsync(urls, authorities, cancellationToken);
+        foreach (var url in byTrust[false])
+        {
+            warn(
+                $"{url.Authority}, an address of this backup's cluster, answers with a certificate of another CA. If etcd's CA was rotated "
+                    + "after the backup, the old cluster still runs: stop its nodes, or two clusters will serve"
+            );
+        }
+
+        var living = byTrust[true].ToList();
         if (living.Count == 0)
             return;
         throw new CpctlException(
@@ -51,27 +59,30 @@ internal static class OldClusterProbe
         IEnumerable<string> clientUrls,
         CaKeyRing authorities,
         CancellationToken cancellationToken
+    ) => [.. (await ProbeAsync(clientUrls, authorities, cancellationToken))[true]];
+
+    /// <returns>The URLs by whether one of the CAs signed their server's certificate; under null, those that do not answer.</returns>
+    private static async Task<ILookup<bool?, Uri>> ProbeAsync(
+        IEnumerable<string> clientUrls,
+        CaKeyRing authorities,
+        CancellationToken cancellationToken
     )
     {
-        var urls = clientUrls.Select(url => new Uri(url)).Where(url => !url.IsLoopback);
-        return
-        [
-            .. (
-                await Task.WhenAll(urls.Select(async url => await AnswersAsync(url, authorities, cancellationToken) ? url : null))
-            ).OfType<Uri>(),
-        ];
+        var urls = clientUrls.Select(url => new Uri(url)).Where(url => !url.IsLoopback).ToList();
+        var answers = await Task.WhenAll(urls.Select(url => IsTrustedAsync(url, authorities, cancellationToken)));
+        return urls.Zip(answers).ToLookup(one => one.Second, one => one.First);
     }
 
-    private static async Task<bool> AnswersAsync(Uri url, CaKeyRing authorities, CancellationToken cancellationToken)
+    private static async Task<bool?> IsTrustedAsync(Uri url, CaKeyRing authorities, CancellationToken cancellationToken)
     {
         try
         {
             var presented = await PinnedCaFetcher.PresentedChainAsync(url.Host.Trim('[', ']'), url.Port, Limit, cancellationToken);
-            return presented.Count > 0 && IsOf(presented[0], authorities);
+            return presented.Count > 0 ? IsOf(presented[0], authorities) : null;
         }
         catch (CpctlException e) when (e.Code == ExitCode.Unreachable)
         {
-            return false;
+            return null;
         }
     }
 

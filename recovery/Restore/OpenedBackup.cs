@@ -39,7 +39,7 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, ControlPlaneInSnapshot 
 
     public IReadOnlyList<RevisionFile> SourcedFiles { get; private init; } = [];
 
-    /// <summary>A warning for each namespace and CRD that is being deleted at the restored point in time.</summary>
+    /// <summary>Warnings of a failed change, and of each namespace and CRD that is being deleted at the restored point in time.</summary>
     public IReadOnlyList<string> Warnings { get; private init; } = [];
 
     public void Build(RestoredSpec spec, string directory, RestoredMember member, CancellationToken cancellationToken)
@@ -101,7 +101,8 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, ControlPlaneInSnapshot 
 
     /// <summary>
     /// Returns the bundle's etcd members plus the control-plane nodes at the restored point in time. The bundle's list alone may be
-    /// outdated: segments do not record etcd's members, and all nodes may have been replaced since the bundle was taken.
+    /// outdated: segments do not record etcd's members, and all nodes may have been replaced since the bundle was taken. Where spares are
+    /// in use, any worker may have been promoted later.
     /// </summary>
     internal static IReadOnlyList<EtcdMemberListEntry> MembersOf(
         IReadOnlyList<EtcdMemberListEntry> bundled,
@@ -109,7 +110,7 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, ControlPlaneInSnapshot 
     ) =>
         [
             .. bundled,
-            .. from node in facts.ControlPlaneNodes
+            .. from node in facts.ControlPlane.Spec.ControlPlane is null ? facts.ControlPlaneNodes : facts.Nodes
             where IpAddressRules.TryParse(node.Spec.Ip, out _)
             let url = EtcdUrls.Client(node.Spec.Ip)
             where !bundled.Any(member => !member.IsLearner && member.ClientUrls.Contains(url, StringComparer.OrdinalIgnoreCase))
@@ -121,7 +122,11 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, ControlPlaneInSnapshot 
         var deletions = new List<string>();
         var facts = ControlPlaneInSnapshot.Read(bundle.Snapshot, TerminatingObjectFinder.Collect(bundle, deletions), cancellationToken);
         var backup = new OpenedBackup(bundle, facts);
-        return backup with { SourcedFiles = backup.Sourced(cancellationToken), Warnings = deletions };
+        return backup with
+        {
+            SourcedFiles = backup.Sourced(cancellationToken),
+            Warnings = [.. FailedChangeWarning.Of(facts), .. deletions],
+        };
     }
 
     private IReadOnlyList<RevisionFile> Sourced(CancellationToken cancellationToken) =>

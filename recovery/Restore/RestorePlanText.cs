@@ -44,7 +44,7 @@ internal static class RestorePlanText
         );
     }
 
-    /// <summary>The restore plan's lines with the requested point in time, and warnings about deletions in progress at that time.</summary>
+    /// <summary>The restore plan's lines with the requested point in time, and the warnings about that time.</summary>
     public static IndentedText PointInTimeOf(OpenedBackup backup) =>
         new(
             (backup.Bundle.Moment is { } pointInTime ? $"\nmoment      {pointInTime.Derivation}" : "")

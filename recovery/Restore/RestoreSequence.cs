@@ -111,6 +111,7 @@ internal sealed class RestoreSequence(NodeServices services, ICri cri)
                 cluster.Members,
                 cluster.EtcdAuthorities,
                 canYield: cluster is OpenedBackup,
+                warn,
                 cancellationToken
             ),
             SharedEndpointGuard.RefuseOccupiedAsync(request.Record, cancellationToken),

@@ -1,4 +1,5 @@
 using Cpctl.Recovery.Planning;
+using Cpctl.Recovery.Restore.Present;
 using Cpctl.Workstation.Hosts;
 
 namespace Cpctl.Workstation.Recover;
@@ -38,6 +39,7 @@ internal static class RecoveryProposalText
         {
             steps.Add($"Restore {option.Backup!.Location}{(option.Backup.At is { } at ? $" at {at}" : "")} on {option.Host}.");
             steps.Add(RecoveryOptionText.Loss(option, now));
+            steps.Add(RestoredAccessWarning.Unknown);
             if (option.Backup.Warning is { } warning)
                 steps.Add($"The {warning}.");
             if (Names(silent) is { Length: > 0 } off)

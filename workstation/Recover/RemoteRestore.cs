@@ -98,7 +98,8 @@ internal sealed class RemoteRestore(ClusterFile file, RestoreSource source, Remo
         run.Notes.AddRange(said.TakeWhile(line => !line.StartsWith('[')).Select(line => $"{host.Name}: {line}"));
         if (source.AuthorityPin is null)
             run.Notes.Add("Nothing showed that the backup is of your cluster: there was neither a kubeconfig nor --ca-cert-hash.");
-        run.Notes.Add("A restore pauses the backup schedule. To continue it, run `cpctl backup resume`.");
+        run.Notes.Add("The cluster has the backup's settings, such as its backup recipients. `cpctl apply` gives it those of the file.");
+        run.Notes.Add("A restore pauses the backup schedule. To continue it after that, run `cpctl backup resume`.");
     }
 
     private static string[] Option(string name, string? value) => value is null ? [] : [$"--{name}={value}"];

@@ -5,7 +5,7 @@ using Cpctl.Bootstrap.Install;
 namespace Cpctl.Recovery.Restore.Present;
 
 /// <summary>Formats the restore plan's list of revoked access and finished work that the restore would bring back. Pure.</summary>
-internal static class RestoredAccessWarning
+public static class RestoredAccessWarning
 {
     /// <summary>The warning for a restore that can't compare the backup with the running cluster.</summary>
     public const string Unknown =
@@ -28,7 +28,7 @@ internal static class RestoredAccessWarning
 
     /// <summary>Lists what the restored cluster will trust and run, for a restore without a running cluster to compare it with.</summary>
     /// <param name="spec">The spec after the restore.</param>
-    public static string Of(SecurityObjectHashes backup, JsonObject spec)
+    internal static string Of(SecurityObjectHashes backup, JsonObject spec)
     {
         List<string> lines =
         [
@@ -53,7 +53,7 @@ internal static class RestoredAccessWarning
 
     /// <summary>Lists the differences between the backup and the running cluster that the restore undoes.</summary>
     /// <param name="stays">Whether an etcd key is kept from the running cluster instead of restored.</param>
-    public static string Of(SecurityObjectHashes backup, SecurityObjectHashes present, JsonObject restored, Func<string, bool> stays)
+    internal static string Of(SecurityObjectHashes backup, SecurityObjectHashes present, JsonObject restored, Func<string, bool> stays)
     {
         List<string> lines = [.. Line("settings that go back", Fields(present.ControlPlane?["spec"], restored), field => $"spec.{field}")];
         foreach (var (folder, kind) in SecurityObjectHashes.Grants.Concat(SecurityObjectHashes.Restrictions))

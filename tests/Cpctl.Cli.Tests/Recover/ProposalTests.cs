@@ -7,6 +7,7 @@ using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Tests;
 using Cpctl.Recovery.Age;
 using Cpctl.Recovery.Planning;
+using Cpctl.Recovery.Restore.Present;
 using Cpctl.Releases;
 using Cpctl.Workstation.Files;
 using Cpctl.Workstation.Hosts;
@@ -52,7 +53,7 @@ public sealed class ProposalTests : IDisposable
         );
 
         Assert.Equal(
-            """
+            $"""
             HOST       NODE   FOUND
             10.0.0.1   cp1    bare
             10.0.0.2   cp2    bare
@@ -61,6 +62,7 @@ public sealed class ProposalTests : IDisposable
             Reset cp3: stop etcd and all pods there and archive the data, so that only one cluster serves.
             Restore s3://backups/prod at latest on cp1.
             Its last write is of 2026-03-01 14:07:26Z, 12m34s ago. Every later write is lost.
+            {RestoredAccessWarning.Unknown}
             Install and join cp2, cp3.
 
             Rejected:

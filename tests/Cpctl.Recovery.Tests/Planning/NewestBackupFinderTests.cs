@@ -96,6 +96,15 @@ public sealed class NewestBackupFinderTests
         Assert.StartsWith("s3://backups/prod claims writes until", Assert.Single(problems), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Verify_TheBackupOpens_KeepsWhatItSaysOfItself()
+    {
+        var listed = new BackupCandidate("s3://backups/prod", "latest", null);
+        var opened = listed with { Version = "v1.34.3", Nodes = [new("cp1", "10.0.0.1")], Warning = "a warning" };
+
+        Assert.Equal(opened, await BackupRestoreCheck.VerifyAsync(listed, () => Task.FromResult(opened), Assert.Fail));
+    }
+
     /// <summary>Lists and verifies the chain's directory as if it were a bucket.</summary>
     private static async Task<(BackupCandidate Listed, BackupCandidate Verified, List<string> Problems)> VerifyAsBucketAsync(
         StoredChain chain

@@ -25,7 +25,8 @@ public sealed class RestoreEtcdKeyEditorTests
             """
             {"kind":"ControlPlane","metadata":{"name":"cluster","uid":"u","generation":3,"annotations":{"cpctl.dev/rotate":"etcd/1","other":"stays"}},
              "spec":{"version":"v1.20.2","controlPlaneEndpoint":"10.0.0.1:6443","unknownToUs":1,"backup":{"schedule":"0 * * * *"}},
-             "status":{"latestRevision":7,"nodes":[{"name":"cp1"}],"etcd":{"epoch":4,"members":[{"name":"cp1","clientURLs":["https://10.0.0.1:2379"]}]}}}
+             "status":{"latestRevision":7,"nodes":[{"name":"cp1"}],"settingsCanaries":[{"node":"w1"}],
+              "etcd":{"epoch":4,"members":[{"name":"cp1","clientURLs":["https://10.0.0.1:2379"]}]}}}
             """
         );
 
@@ -33,7 +34,7 @@ public sealed class RestoreEtcdKeyEditorTests
             """
             {"kind":"ControlPlane","metadata":{"name":"cluster","uid":"u","generation":3,"annotations":{"other":"stays"}},
              "spec":{"version":"v1.20.2","controlPlaneEndpoint":"10.0.0.9:6443","unknownToUs":1,"backup":{"schedule":"0 * * * *","paused":true},"images":{"cpctl":"image"}},
-             "status":{"latestRevision":7,"etcd":{"epoch":5,"members":[],"alarms":[]}}}
+             "status":{"latestRevision":7,"etcd":{"epoch":5,"members":[],"alarms":[]},"settingsCanaries":[{"node":"w1"}]}}
             """
         );
         Assert.True(JsonNode.DeepEquals(expected, edited), edited?.ToJsonString());

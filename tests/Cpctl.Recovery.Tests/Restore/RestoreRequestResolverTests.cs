@@ -131,6 +131,9 @@ public sealed class RestoreRequestResolverTests : IDisposable
             ["https://10.9.9.1:2379", "https://10.9.9.2:2379", "https://[fd00::3]:2379"],
             members.Where(member => !member.IsLearner).SelectMany(member => member.ClientUrls)
         );
+
+        var withSpares = moment with { ControlPlane = new() { Spec = new() { ControlPlane = new() } } };
+        Assert.Contains("https://10.9.9.4:2379", OpenedBackup.MembersOf([], withSpares).SelectMany(member => member.ClientUrls));
     }
 
     [Fact]
