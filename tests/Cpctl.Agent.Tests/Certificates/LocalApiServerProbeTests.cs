@@ -1,6 +1,9 @@
 using System.Globalization;
 using System.Security.Cryptography.X509Certificates;
 using Cpctl.Agent.Certificates;
+using Cpctl.Agent.Observing;
+using Cpctl.Agent.Planning;
+using Cpctl.Agent.State;
 using Cpctl.TestSupport;
 using Microsoft.Extensions.Time.Testing;
 
@@ -28,5 +31,23 @@ public sealed class LocalApiServerProbeTests
         );
 
         Assert.Equal(!isAnother, isOwn);
+    }
+
+    [Fact]
+    public async Task Health_AStrangerOnTheSlotSaysThatItIsReady_IsBad()
+    {
+        using var node = new CertifiedNode();
+        var pair = Path.Combine(node.Paths.EtcdPkiDirectory, "server");
+        using var served = X509Certificate2.CreateFromPemFile(pair + ".crt", pair + ".key");
+        using var server = new TestServer(_ => TestServer.Response(200), served);
+        var slot = int.Parse(server.Host.Split(':')[1], CultureInfo.InvariantCulture);
+
+        // The later checks must not be reached.
+        using var probe = new PodHealthProbe(new LocalApiServerProbe(node.Paths, new FakeTimeProvider()).AnswersAsync, null!, null!);
+        var pod = new DesiredStaticPod("kube-apiserver", "kube-apiserver-r2", 2, "", [], 0);
+
+        var health = await probe.ProbeAsync(pod, slot, prove: true, present: null, TestContext.Current.CancellationToken);
+
+        Assert.Equal(PodHealth.Bad($"the server on {slot} has not presented this node's certificate"), health);
     }
 }

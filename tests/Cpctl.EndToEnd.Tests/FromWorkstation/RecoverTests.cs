@@ -80,6 +80,32 @@ public sealed class RecoverTests(FreshNodes fresh)
         });
 
     [Fact]
+    public Task Recover_TheLastDiskIsOlderThanABackup_ArchivesItAndRestores() =>
+        fresh.WithWorkstationAsync(async workstation =>
+        {
+            var cp1 = await workstation.AddAsync("cp1", isBare: false, Cancel);
+            var cp2 = await workstation.AddAsync("cp2", isBare: false, Cancel);
+            var cp3 = await workstation.AddAsync("cp3", isBare: false, Cancel);
+            await workstation.WriteAsync([cp1, cp2, cp3]);
+            (await workstation.ApplyAsync()).Says(0);
+            var stale = await Members.Members.LeaderAsync([cp1, cp2, cp3]) == cp3 ? cp2 : cp3;
+            await stale.KillAsync(Cancel);
+            await cp1.KubectlAsync($"--server https://{cp1.Address}:6443 create configmap later");
+            (await workstation.CpctlAsync("backup", "create", "-o", "b.tar.age", "--host", $"admin@{cp1.Address}")).Says(0);
+            foreach (var lost in new[] { cp1, cp2, cp3 }.Except([stale]))
+                await fresh.RemoveAsync(lost);
+            await stale.StartAsync(Cancel);
+            await stale.WaitForContainerdAsync(Cancel);
+            await workstation.WriteAsync([stale]);
+
+            var recovered = await workstation.RecoverAsync("--yes", "--backup", "b.tar.age");
+
+            recovered.Says(0, $"Reset {stale.Name}", $"the disk of {stale.Name}", "passed `cpctl verify`");
+            await stale.KubectlAsync("get configmap later");
+            Assert.NotEqual("", await stale.BashAsync("find /var/lib/cpctl /var/lib/etcd -path '*/archive/*.wal'"));
+        });
+
+    [Fact]
     public Task Recover_TheConnectionDropsInEachStep_TheSameCommandContinues() =>
         fresh.WithWorkstationAsync(async workstation =>
         {

@@ -60,13 +60,6 @@ internal sealed class AccountedWrites : IAsyncDisposable
     /// <summary>Expects from now on that the writes after a revision are gone, up to the end of that history.</summary>
     public void RestoredTo(long revision) => _restored.Add(revision);
 
-    /// <summary>Returns the revision of the last write that the cluster has of the history with a given revision.</summary>
-    public async Task<long> LastKeptAsync(long revision)
-    {
-        var stored = await StoredAsync();
-        return Acknowledged.Last(write => write.Revision < revision + HistoryLength && stored.Contains(write.Name)).Revision;
-    }
-
     /// <summary>Asserts that the cluster has exactly the writes that no restore has undone, and that revisions never went back.</summary>
     /// <returns>The counts, for the log.</returns>
     public async Task<string> AccountAsync()

@@ -84,13 +84,20 @@ internal static class Disasters
     {
         var survivor = await Members.Members.LeaderAsync(cluster.ControlPlane);
         var lost = cluster.ControlPlane.Where(node => node != survivor).ToArray();
+
+        // What an earlier recovery leaves if it is cut off before its clean-up. It must not be continued.
+        const string earlier = """{"token":"earlier","knownEpoch":1,"absentAreOff":[],"others":[],"begunAt":"2026-01-02T03:04:05Z"}""";
+        await survivor.BashAsync(
+            $"cd /var/lib/cpctl && mkdir recovery && touch recovery/rebuilt && echo '{earlier}' >recovery/recovery.json"
+        );
         await cluster.DestroyAsync(lost);
         await cluster.WriteFileAsync();
 
         (await cluster.Workstation.RecoverAsync("--yes")).Says(0, $"quorum on {survivor.Name}", "passed `cpctl verify`");
+        (await cluster.Workstation.RecoverAsync("--at", "latest", "--dry-run")).Says(3, "--at latest is not used");
     }
 
-    /// <summary>Every machine is destroyed, and the last stored moment returns on bare ones, whose names and roles differ.</summary>
+    /// <summary>Every machine is destroyed, and a stored moment returns on bare ones, whose names and roles differ.</summary>
     public static async Task LoseEverythingAsync(this LongLivedCluster cluster)
     {
         var stored = await cluster.StoredMomentAsync("before-the-end");
@@ -102,11 +109,11 @@ internal static class Disasters
         cluster.Workers = [];
         cluster.ControlPlane = [await cluster.AddAsync(formerWorker), await cluster.AddAsync("cp4"), await cluster.AddAsync("cp5")];
         await cluster.WriteFileAsync();
-        (await cluster.Workstation.RecoverAsync("--yes")).Says(0, BackupBucket.Place, "passed `cpctl verify`");
+        var at = stored.ToString(CultureInfo.InvariantCulture);
+        (await cluster.Workstation.RecoverAsync("--yes", "--at", at)).Says(0, $"{BackupBucket.Place} at {at}", "passed `cpctl verify`");
 
-        // The last seconds may be lost, but nothing that the bucket had, and no write before one that is kept.
         await cluster.First.KubectlAsync("get configmap before-the-end");
-        cluster.Writes.RestoredTo(Math.Max(stored, await cluster.Writes.LastKeptAsync(stored)));
+        cluster.Writes.RestoredTo(stored);
     }
 
     private static JsonObject Spec(string json) => JsonNode.Parse(json)!.AsObject();
