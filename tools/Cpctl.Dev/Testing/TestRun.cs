@@ -6,7 +6,7 @@ namespace Cpctl.Dev.Testing;
 
 /// <summary>
 /// Runs every test program of the solution. The end-to-end tests run last, because a cluster that is short of CPU spends it on
-/// probes and elections. The others run while cpctl is published, and only the simulation goes on beside the nodes.
+/// probes and elections. The others run while cpctl is published, and only the simulation runs beside the nodes.
 /// </summary>
 internal sealed class TestRun(bool quick, bool full, bool soak, Progress progress)
 {
@@ -17,8 +17,11 @@ internal sealed class TestRun(bool quick, bool full, bool soak, Progress progres
     /// </summary>
     private const string Waiting = "Cpctl.Etcd.Tests";
 
-    /// <summary>Its long tests have their own clock, so they run at the lowest priority, beside all others.</summary>
+    /// <summary>Its long tests have their own clock, so they can use what the tests on nodes leave.</summary>
     private const string Simulation = "Cpctl.Simulation.Tests";
+
+    /// <summary>How many successive looks at the processors must find spare time before the simulation begins.</summary>
+    private const int IdleLooks = 3;
 
     /// <summary>The number of CPU-bound programs that run in parallel: one for each core of the reference machine.</summary>
     private const int ComputingAtOnce = 2;
@@ -43,13 +46,13 @@ internal sealed class TestRun(bool quick, bool full, bool soak, Progress progres
             quick ? Task.FromResult(environment) : TestEnvironment.WithCpctlAsync(environment, progress, ending.Token),
             ending
         );
-        var simulation = EndingOthersAsync(RunAsync(Program(Simulation), environment, ending.Token), ending);
         var computing = EndingOthersAsync(ComputeAsync(environment, ending.Token), ending);
         var waiting = EndingOthersAsync(RunAsync(Program(Waiting), environment, ending.Token), ending);
         await Task.WhenAll(endToEnd, computing, waiting);
         var last = Program(EndToEnd);
         last.BeforeRerun = () => RunHistory.Keep(Evidence, began);
         var onNodes = EndingOthersAsync(RunAsync(last, await endToEnd, ending.Token), ending);
+        var simulation = EndingOthersAsync(SimulateAsync(onNodes, environment, ending.Token), ending);
         await Task.WhenAll(onNodes, simulation);
         RunHistory.Keep(Evidence, began);
         return RunReport.Print([.. await computing, await waiting, await simulation, await onNodes]);
@@ -78,6 +81,20 @@ internal sealed class TestRun(bool quick, bool full, bool soak, Progress progres
         var names = Projects().Except([EndToEnd, Waiting, Simulation], StringComparer.Ordinal);
         await Parallel.ForEachAsync(names, options, async (name, token) => ended.Add(await RunAsync(Program(name), environment, token)));
         return [.. ended.OrderBy(one => one.Program.Name, StringComparer.Ordinal)];
+    }
+
+    /// <summary>Waits for spare CPU, because on busy processors the simulation delays other programs even at the lowest priority.</summary>
+    private async Task<EndedProgram> SimulateAsync(
+        Task onNodes,
+        Dictionary<string, string> environment,
+        CancellationToken cancellationToken
+    )
+    {
+        var idle = 0;
+        while (!quick && idle < IdleLooks && !onNodes.IsCompleted)
+            idle = await Lanes.HasSpareCoresAsync(cancellationToken) ? idle + 1 : 0;
+
+        return await RunAsync(Program(Simulation), environment, cancellationToken);
     }
 
     private static async Task<EndedProgram> RunAsync(
