@@ -35,7 +35,7 @@ public sealed class InPlaceRestore(BackupOpenDependencies access, IUserDialog di
                 ExitCode.Refused,
                 "this node has an unfinished quorum recovery",
                 $"its journal is {_services.Paths.RecoveryJournal}",
-                "To continue it: cpctl recover quorum --yes. To abort it: cpctl recover quorum --abort"
+                QuorumRecovery.WaysOn(_services.Paths)
             );
         }
 

@@ -98,6 +98,12 @@ public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
         }
     }
 
+    /// <summary>What the user can do about an unfinished recovery.</summary>
+    internal static string WaysOn(NodePaths paths) =>
+        new RecoveryFiles(paths).IsRebuilt
+            ? "Its data is in place, so finishing it loses nothing, even if the cluster serves: cpctl recover quorum --yes"
+            : "To continue: cpctl recover quorum --yes. To abort: cpctl recover quorum --abort";
+
     private SurvivingMember SurvivorOf(QuorumLossAssessment situation, EtcdDataSummary? content) =>
         new(
             situation.Log.LastTerm,
@@ -151,7 +157,7 @@ public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
             A recovery was started at {Rfc3339.Seconds(
                 record.BegunAt
             )} and is not finished. Its journal is {services.Paths.RecoveryJournal}.
-            Nothing was changed. To continue: cpctl recover quorum --yes. To abort: cpctl recover quorum --abort
+            Nothing was changed. {WaysOn(services.Paths)}
 
             """
         );

@@ -53,13 +53,13 @@ internal sealed class QuorumRecoverySequence(NodeServices services, ICri cri, Qu
         return TerminalLine.Of(
             $"""
 
-            The API server serves again, on {node.Name} alone.
+            The API server serves again, with the data of {node.Name}.
               log    {log}
               etcd   {data}
               before {before ?? services.Paths.ArchiveDirectory}
 
             Old nodes archive their data and join again by themselves when they boot. For nodes that never come back, run `kubectl delete node NAME` and
-            join new ones with the command that `cpctl token create` prints. To survive the loss of a node, a control plane needs three: add two.
+            join new ones with the command that `cpctl token create` prints. To survive the loss of a node, a control plane needs three.
 
             """
         );

@@ -32,6 +32,9 @@ internal static class BackupFileOpener
     {
         if (!await IsBundleAsync(path, identities))
         {
+            if (new FileInfo(path).Length == 0)
+                throw new CpctlException(ExitCode.BadInput, $"{name ?? path} is no backup", "it is empty", "Copy or download it again.");
+
             throw new CpctlException(
                 ExitCode.BadInput,
                 $"{name ?? path} is a plain etcd snapshot",

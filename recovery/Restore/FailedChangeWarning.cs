@@ -5,30 +5,31 @@ using Cpctl.Bootstrap.Members;
 namespace Cpctl.Recovery.Restore;
 
 /// <summary>
-/// Warns of a backup whose spec holds a change that had failed. A new machine starts with that spec, and has no revision to fall back to.
-/// It is no refusal, because the failure may have been that of one machine. Pure.
+/// Warns of a backup whose spec holds a change that had failed, or had not run yet. A new machine starts with that spec, and has no
+/// revision to fall back to. It is no refusal, because the change may work there. Pure.
 /// </summary>
 internal static class FailedChangeWarning
 {
-    /// <returns>One warning, or none if the latest revision had not failed, or had worked on some node.</returns>
+    /// <returns>One warning, or none if the latest revision had worked on some node.</returns>
     public static IEnumerable<string> Of(ControlPlaneInSnapshot facts)
     {
-        var latest = facts.LatestRevision.ToString(CultureInfo.InvariantCulture);
-        if (facts.ControlPlaneNodes.Any(node => node.Status?.LastGoodRevision == facts.LatestRevision))
-            return [];
+        if (facts.ControlPlaneNodes.Any(node => node.Status?.LastGoodRevision == facts.LatestRevision) || StateOf(facts) is not { } state)
+            yield break;
 
-        var fallenBack =
-            from node in facts.ControlPlaneNodes
-            where node.Status?.FailedRevision == facts.LatestRevision
-            select (Node: node.Metadata.Name!, Why: node.Status!.FailureReason ?? "no reason was given");
-        var replaced =
-            from canary in facts.ControlPlane.Status?.RevisionCanaries ?? []
-            where canary.HasLeft && canary.Id == latest
-            select (canary.Node, Why: canary.Problem ?? "the node was lost");
-        return from failure in fallenBack.Concat(replaced).Take(1)
-            select EscapedText.OfLine(
-                $"latest change in this backup, revision {latest}, had failed on {failure.Node}: {failure.Why.Split('\n')[0]}. "
-                    + "A new machine may not start with it: choose an earlier backup or moment, or correct it with `cpctl restore --patch`"
-            );
+        yield return TerminalLine.Of($"latest change in this backup, revision {facts.LatestRevision}, {state}. ")
+            + "Unless `cpctl restore --patch` corrects it, a new machine may not start. An earlier backup or moment does not have it";
     }
+
+    private static string? StateOf(ControlPlaneInSnapshot facts)
+    {
+        var (cluster, latest) = (facts.ControlPlane, facts.LatestRevision.ToString(CultureInfo.InvariantCulture));
+        if (facts.ControlPlaneNodes.FirstOrDefault(node => node.Status?.FailedRevision == facts.LatestRevision) is { } failed)
+            return $"had failed on {failed.Metadata.Name}: {FirstAndLastLine(failed.Status!.FailureReason ?? "no reason was given")}";
+        if (cluster.Status?.RevisionCanaries?.FirstOrDefault(canary => canary.HasLeft && canary.Id == latest) is { } replaced)
+            return $"had failed on {replaced.Node}: {FirstAndLastLine(replaced.Problem ?? "the node was lost")}";
+
+        return cluster.Status?.ProvenGeneration < cluster.Metadata.Generation ? "had not yet worked on any node" : null;
+    }
+
+    private static string FirstAndLastLine(string text) => text.Split('\n') is [var first, .., var last] ? $"{first} {last}" : text;
 }

@@ -47,7 +47,7 @@ internal static class OldClusterProbe
             $"its etcd answers at {string.Join(" and ", living.Select(url => url.Authority))}",
             (
                 canYield
-                    ? "To make its nodes yield to the restored cluster and join it, add --take-over. "
+                    ? "To make its nodes yield to the restored cluster and join it, use `cpctl restore --take-over`. "
                         + "To replace them, stop them first (run `cpctl reset` on each, or power them off). "
                     : "To replace its control-plane nodes, stop them first (power them off, or run `kubeadm reset` on each). "
             ) + "To keep the old cluster, restore on an isolated network."

@@ -40,6 +40,7 @@ internal static class RecoveryProposalText
             steps.Add($"Restore {option.Backup!.Location}{(option.Backup.At is { } at ? $" at {at}" : "")} on {option.Host}.");
             steps.Add(RecoveryOptionText.Loss(option, now));
             steps.Add(RestoredAccessWarning.Unknown);
+            steps.Add("Old control-plane nodes that are not in the file must be off, and stay off.");
             if (option.Backup.Warning is { } warning)
                 steps.Add($"The {warning}.");
             if (Names(silent) is { Length: > 0 } off)

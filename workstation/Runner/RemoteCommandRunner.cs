@@ -92,7 +92,8 @@ public sealed class RemoteCommandRunner(
             }
             catch (CpctlException e) when (client.AttachCount == 0 && index + 1 < transports.Count)
             {
-                await streams.Error.WriteLineAsync($"note: {e.Message}; the command goes {transports[index + 1].Description}");
+                var why = e.Message.TrimEnd('.');
+                await streams.Error.WriteLineAsync($"note: {why}; the command goes {transports[index + 1].Description}");
             }
         }
     }

@@ -63,6 +63,7 @@ public sealed class ProposalTests : IDisposable
             Restore s3://backups/prod at latest on cp1.
             Its last write is of 2026-03-01 14:07:26Z, 12m34s ago. Every later write is lost.
             {RestoredAccessWarning.Unknown}
+            Old control-plane nodes that are not in the file must be off, and stay off.
             Install and join cp2, cp3.
 
             Rejected:

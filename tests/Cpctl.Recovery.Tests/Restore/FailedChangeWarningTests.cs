@@ -10,20 +10,22 @@ public sealed class FailedChangeWarningTests
     private const string Replaced = """{"id":"7","node":"cp9","hasLeft":true,"problem":"not ready"}""";
 
     [Theory]
-    [InlineData("""{"failedRevision":7,"failureReason":"unknown flag\nlog"}""", "", "revision 7, had failed on cp1: unknown flag. ")]
+    [InlineData("""{"failedRevision":7,"failureReason":"log:\nnoise\nbad flag"}""", "", "had failed on cp1: log: bad flag. ")]
     [InlineData("""{"lastGoodRevision":6}""", Replaced, "revision 7, had failed on cp9: not ready. ")]
-    public void LatestRevision_HadFailed_IsNamed(string node, string canary, string text) =>
+    [InlineData("""{"failedRevision":6}""", """{"id":"7","node":"cp1"}""", "had not yet worked on any node. ")]
+    public void LatestRevision_HadFailedOrWasUnderWay_IsNamed(string node, string canary, string text) =>
         Assert.Contains(text, Assert.Single(Warnings(node, canary)), StringComparison.Ordinal);
 
-    [Theory]
-    [InlineData("""{"failedRevision":6}""", """{"id":"7","node":"cp1"}""")]
-    [InlineData("""{"lastGoodRevision":7}""", Replaced)]
-    public void LatestRevision_WasUnderWayOrWorkedSomewhere_IsNoWarning(string node, string canary) => Assert.Empty(Warnings(node, canary));
+    [Fact]
+    public void LatestRevision_WorkedSomewhere_IsNoWarning() => Assert.Empty(Warnings("""{"lastGoodRevision":7}""", Replaced));
 
     private static IEnumerable<string> Warnings(string node, string canary)
     {
         var facts = ControlPlaneInSnapshot.Of([
-            Stored("controlplanes/cluster", $$"""{"spec":{"version":"v1.34.3"},"status":{"revisionCanaries":[{{canary}}]} }"""),
+            Stored(
+                "controlplanes/cluster",
+                $$"""{"metadata":{"generation":3},"spec":{},"status":{"provenGeneration":2,"revisionCanaries":[{{canary}}]} }"""
+            ),
             Stored("controlplanenodes/cp1", $$"""{"metadata":{"name":"cp1"},"spec":{"role":"control-plane"},"status":{{node}} }"""),
         ]);
         return FailedChangeWarning.Of(facts with { LatestRevision = 7 });
