@@ -1,12 +1,16 @@
+using System.IO.Pipelines;
 using System.Net;
 using System.Text;
 using Cpctl.DevCluster.Load;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Cpctl.Dev.Tests.Load;
 
 [Trait("Category", "Unit")]
 public sealed class WatchFollowerTests
 {
+    private const string Silent = "a body that never comes";
+
     private const string Gone = """{"type":"ERROR","object":{"kind":"Status","code":410,"message":"too old resource version: 7 (9)"}}""";
 
     [Fact]
@@ -38,8 +42,29 @@ public sealed class WatchFollowerTests
         Assert.Equal(["watch: timed out", null], follower.Log.Attempts().Select(attempt => attempt.Failure));
     }
 
-    private static WatchFollower Follower(HttpClient http) =>
-        new(new ApiRoute("watch", () => "server", KeepsConnection: true), http, new LoadClock(TimeProvider.System));
+    [Fact]
+    public async Task Run_TheWatchStaysSilent_OpensAgain()
+    {
+        using var end = new CancellationTokenSource();
+        using var server = new Watches([Silent, Added("one", 7)], end);
+        using var http = new HttpClient(server);
+        var time = new FakeTimeProvider();
+        var follower = Follower(http, time);
+
+        var run = follower.RunAsync(end.Token);
+        while (!run.IsCompleted)
+        {
+            TestContext.Current.CancellationToken.ThrowIfCancellationRequested();
+            time.Advance(TimeSpan.FromSeconds(1));
+            await Task.Yield();
+        }
+
+        await run;
+        Assert.Equal(["one"], follower.Seen());
+    }
+
+    private static WatchFollower Follower(HttpClient http, TimeProvider? time = null) =>
+        new(new ApiRoute("watch", () => "server", KeepsConnection: true), http, new LoadClock(time ?? TimeProvider.System));
 
     private static string Added(string name, int version) =>
         $$$$"""{"type":"ADDED","object":{"metadata":{"name":"{{{{name}}}}","resourceVersion":"{{{{version}}}}"}}}""";
@@ -56,7 +81,10 @@ public sealed class WatchFollowerTests
                 await end.CancelAsync();
             cancellationToken.ThrowIfCancellationRequested();
             var body = bodies[From.Count - 1] ?? throw new TaskCanceledException("timed out");
-            return new HttpResponseMessage(HttpStatusCode.OK) { Content = new StringContent(body, Encoding.UTF8) };
+            return new HttpResponseMessage(HttpStatusCode.OK)
+            {
+                Content = body == Silent ? new StreamContent(new Pipe().Reader.AsStream()) : new StringContent(body, Encoding.UTF8),
+            };
         }
     }
 }

@@ -156,7 +156,7 @@ internal static class NodeAccidents
         File.Move(target.Node.Disks.Here(archive), clone.Disks.Here(archive));
         await clone.BashAsync(
             $"set -e; tar -C / --numeric-owner -xpf {archive}; hostname {target.Node.Name}; cd /etc/systemd/system; "
-                + "systemctl daemon-reload; systemctl restart cpctl-*.path kubelet"
+                + "systemctl daemon-reload; systemctl restart --no-block cpctl-*.path kubelet"
         );
     }
 

@@ -13,6 +13,12 @@ public sealed class WatchFollower(ApiRoute route, HttpClient http, LoadClock clo
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
+    /// <summary>
+    /// How long a watch may be silent. .NET sends no pings after a GOAWAY (dotnet/runtime#120179), so a machine that is switched off
+    /// while its server drains would hold the watch for ever.
+    /// </summary>
+    private static readonly TimeSpan Silence = TimeSpan.FromSeconds(30);
+
     private readonly Dictionary<string, TimeSpan> _seen = new(StringComparer.Ordinal);
     private readonly Lock _gate = new();
     private string? _version;
@@ -64,7 +70,7 @@ public sealed class WatchFollower(ApiRoute route, HttpClient http, LoadClock clo
             {
                 Log.Add(new Attempt(started, clock.Now, IsWrite: false, $"watch: {e.GetBaseException().Message}"));
             }
-            catch (Exception e) when (e is IOException or JsonException)
+            catch (Exception e) when (e is IOException or JsonException or TimeoutException)
             {
                 // The watch broke; the next iteration resumes from the last event.
             }
@@ -90,7 +96,7 @@ public sealed class WatchFollower(ApiRoute route, HttpClient http, LoadClock clo
     private async Task FollowAsync(HttpResponseMessage answer, CancellationToken cancellationToken)
     {
         using var lines = new StreamReader(await answer.Content.ReadAsStreamAsync(cancellationToken));
-        while (await lines.ReadLineAsync(cancellationToken) is { } line)
+        while (await lines.ReadLineAsync(cancellationToken).AsTask().WaitAsync(Silence, clock.Time, cancellationToken) is { } line)
             Take(line);
     }
 
