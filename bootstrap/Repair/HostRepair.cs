@@ -53,13 +53,13 @@ public sealed class HostRepair
         try
         {
             await _kubelet.RepairAsync(new FileRepair(_paths, _services.Time, _log), cancellationToken);
+            DeleteAbandonedRecovery();
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or CpctlException)
         {
             problems.Add(e is CpctlException refusal ? $"{refusal.What}: {refusal.Why}" : e.Message);
         }
 
-        DeleteAbandonedRecovery();
         if (IsRecovering())
             return problems;
 

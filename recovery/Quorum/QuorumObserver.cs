@@ -41,24 +41,6 @@ internal sealed class QuorumObserver(NodePaths paths, NodeIdentity node, EtcdCli
         }
     }
 
-    /// <summary>
-    /// Whether the etcd of an unfinished recovery or in-place restore has gained voters and then lost its quorum. That command was only
-    /// cut off before its clean-up, and continuing it would not help.
-    /// </summary>
-    public async Task<bool> IsLostAgainAsync(CancellationToken cancellationToken)
-    {
-        try
-        {
-            return new RecoveryFiles(paths).IsRebuilt
-                && await ReadAsync(cancellationToken) is { Others.Count: > 0 } situation
-                && QuorumRecoveryRule.NotNeeded(situation) is null;
-        }
-        catch (CpctlException)
-        {
-            return false; // The data of an etcd that is just starting may be unreadable.
-        }
-    }
-
     /// <summary>Queries the other etcd members' addresses again during a quorum recovery, in case they have come back.</summary>
     /// <exception cref="CpctlException">Exit code 3: other members are running again.</exception>
     public async Task CheckAsync(SavedRecoverySettings record, CancellationToken cancellationToken)

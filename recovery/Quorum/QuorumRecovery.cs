@@ -28,13 +28,15 @@ public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
         var node = NodeIdentity.TryLoad(services.Paths)!;
         using var only = NodeOperationLock.Take(services.Paths);
         var reader = new QuorumObserver(services.Paths, node, etcd.Pool, services.Time);
-        var isLostAgain = await reader.IsLostAgainAsync(cancellationToken);
+        var files = new RecoveryFiles(services.Paths);
+        var rebuilt = files.IsRebuilt ? await reader.ReadAsync(cancellationToken) : null;
+        var isLostAgain = rebuilt is not null && QuorumRecoveryRule.IsLostAgain(rebuilt);
         var record = isLostAgain ? null : SavedRecoverySettings.TryLoad(services.Paths);
         if (!isLostAgain && InPlaceRestoreRecord.TryLoad(services.Paths) is { } begun)
             throw begun.UnfinishedError();
         if (arguments.Abort)
             return await AbortAsync(record, node, cancellationToken);
-        if (AbortMarker.Objection(new RecoveryFiles(services.Paths), "the recovery", "cpctl recover quorum --abort") is { } givenUp)
+        if (AbortMarker.Objection(files, "the recovery", "cpctl recover quorum --abort") is { } givenUp)
             throw givenUp;
         var acts = arguments is { Yes: true, DryRun: false };
         if (record is not null && !acts)
@@ -42,7 +44,7 @@ public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
         await WarnOfKmsAsync(cancellationToken);
         if (record is null)
         {
-            var situation = await reader.ReadAsync(cancellationToken);
+            var situation = rebuilt ?? await reader.ReadAsync(cancellationToken);
             if (QuorumRecoveryRule.Objection(situation, arguments.Order) is { } refusal)
                 throw refusal;
             var content = EtcdDataSummary.TryRead(services.Paths.EtcdDataDirectory, cancellationToken);
@@ -56,7 +58,7 @@ public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
                 return QuorumRecoveryPlanText.Of(situation, services.Paths.EtcdDataDirectory, weighed) + "\n";
             dialog.Note(weighed);
             if (isLostAgain)
-                new RecoveryFiles(services.Paths).Delete();
+                files.Delete();
             record = Begin(situation, options);
         }
 
@@ -75,21 +77,22 @@ public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
         var content = EtcdDataSummary.TryRead(services.Paths.EtcdDataDirectory, cancellationToken);
         using var etcd = NodeEtcdAccess.Open(services);
         var reader = new QuorumObserver(services.Paths, NodeIdentity.TryLoad(services.Paths)!, etcd.Pool, services.Time);
-        if (SavedRecoverySettings.TryLoad(services.Paths) is { } begun && !await reader.IsLostAgainAsync(cancellationToken))
-        {
-            return new(content?.Log.LastTerm ?? 0, content?.Log.LastIndex ?? 0, begun.AbsentAreOff, Objection: null, IsResumed: true)
-            {
-                Epoch = Epoch,
-                LastWrite = content?.LastWrite,
-            };
-        }
+        var begun = SavedRecoverySettings.TryLoad(services.Paths);
+
+        // Until the data is rebuilt, the data directory may be half replaced, which is no damage.
+        if (begun is not null && !new RecoveryFiles(services.Paths).IsRebuilt)
+            return Resumed(begun, content);
 
         try
         {
             var situation = await reader.ReadAsync(cancellationToken);
+            var damage = QuorumRecoveryRule.Damage(situation, isDatabaseReadable: content is not null);
+            if (begun is not null && damage is null && !QuorumRecoveryRule.IsLostAgain(situation))
+                return Resumed(begun, content);
+
             return SurvivorOf(situation, content) with
             {
-                Damage = QuorumRecoveryRule.Damage(situation, isDatabaseReadable: content is not null),
+                Damage = damage,
             };
         }
         catch (CpctlException e) when (e.InnerException is IOException or InvalidDataException)
@@ -103,6 +106,13 @@ public sealed class QuorumRecovery(NodeServices services, IUserDialog dialog)
         new RecoveryFiles(paths).IsRebuilt
             ? "Its data is in place, so finishing it loses nothing, even if the cluster serves: cpctl recover quorum --yes"
             : "To continue: cpctl recover quorum --yes. To abort: cpctl recover quorum --abort";
+
+    private SurvivingMember Resumed(SavedRecoverySettings begun, EtcdDataSummary? content) =>
+        new(content?.Log.LastTerm ?? 0, content?.Log.LastIndex ?? 0, begun.AbsentAreOff, Objection: null, IsResumed: true)
+        {
+            Epoch = Epoch,
+            LastWrite = content?.LastWrite,
+        };
 
     private SurvivingMember SurvivorOf(QuorumLossAssessment situation, EtcdDataSummary? content) =>
         new(

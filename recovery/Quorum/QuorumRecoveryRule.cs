@@ -35,6 +35,12 @@ internal static class QuorumRecoveryRule
             ? null
             : "etcd does not run, and its database can't be read";
 
+    /// <summary>
+    /// Whether the etcd that an unfinished recovery or in-place restore has rebuilt has gained voters and then lost its quorum. That
+    /// command was only cut off before its clean-up, and continuing it would not help.
+    /// </summary>
+    public static bool IsLostAgain(QuorumLossAssessment rebuilt) => rebuilt.Others.Count > 0 && NotNeeded(rebuilt) is null;
+
     public static CpctlException? NotNeeded(QuorumLossAssessment situation)
     {
         var there = situation.Present;

@@ -47,7 +47,7 @@ internal sealed class StoppedManifests(NodePaths paths, RecoveryFiles files)
     public void PutBack(params IReadOnlyList<string> components)
     {
         var unchanged = components.Where(component => !In(paths.ManifestsDirectory, component).Except(PodsOf(component)).Any());
-        foreach (var pod in unchanged.SelectMany(PodsOf))
+        foreach (var pod in unchanged.SelectMany(PodsOf).Where(pod => !File.Exists(paths.Manifest(pod))))
             AtomicFile.Write(paths.Manifest(pod), Text(pod), FileModes.Secret);
     }
 

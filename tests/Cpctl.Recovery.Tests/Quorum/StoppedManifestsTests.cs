@@ -45,11 +45,13 @@ public sealed class StoppedManifestsTests : IDisposable
 
         Assert.Equal(before, Read());
 
-        // Continued after a rollout: no second etcd appears.
+        // Continued after a rollout: no second etcd appears, and a newer manifest stays.
+        File.AppendAllText(_node.Paths.Manifest("kube-scheduler"), "# newer");
         File.Move(_node.Paths.Manifest("etcd-r3"), _node.Paths.Manifest("etcd-r4"));
         manifests.PutBack();
 
         Assert.False(File.Exists(_node.Paths.Manifest("etcd-r3")));
+        Assert.EndsWith("# newer", Read()["kube-scheduler.yaml"], StringComparison.Ordinal);
     }
 
     private Dictionary<string, string> Read() =>
