@@ -78,8 +78,8 @@ public sealed record BackupCandidate(string Location, string? At, LastEtcdWrite?
     /// <summary>The names and addresses of the backup's nodes; null whenever <see cref="Version"/> is null.</summary>
     public IReadOnlyList<NodeNaming>? Nodes { get; init; }
 
-    /// <summary>A warning of a failed change or an unfinished deletion in the backup; null if none, or the backup was not opened.</summary>
-    public string? Warning { get; init; }
+    /// <summary>Warnings of a failed change and of unfinished deletions in the backup; null if it was not opened.</summary>
+    public IReadOnlyList<string>? Warnings { get; init; }
 
     /// <summary>Whether the user asked for this backup by name.</summary>
     public bool IsAsked { get; init; }

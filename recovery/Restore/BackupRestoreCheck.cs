@@ -1,6 +1,5 @@
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Text;
-using Cpctl.Bootstrap.Members;
 using Cpctl.NodeLocal.Host;
 using Cpctl.NodeLocal.Phases;
 using Cpctl.Pki.Signers;
@@ -58,7 +57,7 @@ public static class BackupRestoreCheck
             {
                 Version = opened.Version,
                 Nodes = opened.Nodes,
-                Warning = opened.Warning,
+                Warnings = opened.Warnings,
             };
         }
         catch (CpctlException e)
@@ -112,11 +111,9 @@ public static class BackupRestoreCheck
     {
         try
         {
-            var deletions = new List<string>();
-            var facts = ControlPlaneInSnapshot.Read(bundle.Snapshot, TerminatingObjectFinder.Collect(bundle, deletions), cancellationToken);
+            var (facts, warnings) = OpenedBackup.ReadFacts(bundle, cancellationToken);
             NodeNaming[] nodes = [.. facts.Nodes.Select(node => new NodeNaming(node.Metadata.Name!, node.Spec.Ip))];
-            var warning = FailedChangeWarning.Of(facts).Concat(deletions).FirstOrDefault();
-            return backup with { Version = facts.ControlPlane.Spec.Version, Nodes = nodes, Warning = warning };
+            return backup with { Version = facts.ControlPlane.Spec.Version, Nodes = nodes, Warnings = warnings };
         }
         catch (InvalidDataException)
         {

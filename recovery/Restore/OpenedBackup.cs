@@ -117,16 +117,19 @@ internal sealed record OpenedBackup(OpenedBundle Bundle, ControlPlaneInSnapshot 
             select new EtcdMemberListEntry(0, node.Metadata.Name ?? "", [], [url], IsLearner: false),
         ];
 
-    private static OpenedBackup Read(OpenedBundle bundle, CancellationToken cancellationToken)
+    /// <summary>Reads the <see cref="Facts"/> and the <see cref="Warnings"/> in one pass over the snapshot.</summary>
+    internal static (ControlPlaneInSnapshot Facts, string[] Warnings) ReadFacts(OpenedBundle bundle, CancellationToken cancellationToken)
     {
         var deletions = new List<string>();
         var facts = ControlPlaneInSnapshot.Read(bundle.Snapshot, TerminatingObjectFinder.Collect(bundle, deletions), cancellationToken);
-        var backup = new OpenedBackup(bundle, facts);
-        return backup with
-        {
-            SourcedFiles = backup.Sourced(cancellationToken),
-            Warnings = [.. FailedChangeWarning.Of(facts), .. deletions],
-        };
+        return (facts, [.. FailedChangeWarning.Of(facts), .. deletions]);
+    }
+
+    private static OpenedBackup Read(OpenedBundle bundle, CancellationToken cancellationToken)
+    {
+        var (facts, warnings) = ReadFacts(bundle, cancellationToken);
+        var backup = new OpenedBackup(bundle, facts) { Warnings = warnings };
+        return backup with { SourcedFiles = backup.Sourced(cancellationToken) };
     }
 
     private IReadOnlyList<RevisionFile> Sourced(CancellationToken cancellationToken) =>

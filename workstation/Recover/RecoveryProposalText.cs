@@ -41,8 +41,7 @@ internal static class RecoveryProposalText
             steps.Add(RecoveryOptionText.Loss(option, now));
             steps.Add(RestoredAccessWarning.Unknown);
             steps.Add("Old control-plane nodes that are not in the file must be off, and stay off.");
-            if (option.Backup.Warning is { } warning)
-                steps.Add($"The {warning}.");
+            steps.AddRange((option.Backup.Warnings ?? []).Select(warning => $"The {warning}."));
             if (Names(silent) is { Length: > 0 } off)
                 steps.Add($"{off} must stay off. If one can be switched on instead, less may be lost.");
         }

@@ -67,7 +67,7 @@ internal sealed class RemoteRestore(ClusterFile file, RestoreSource source, Remo
         var keys = await FileKeysAsync(backup.At, resumes: false, cancellationToken);
         var opened = await AskAsync("verifying the backup", request, keys, cancellationToken);
         var facts = opened[0];
-        return backup with { LastWrite = facts.LastWrite, Version = facts.Version, Nodes = facts.Nodes, Warning = facts.Warning };
+        return backup with { LastWrite = facts.LastWrite, Version = facts.Version, Nodes = facts.Nodes, Warnings = facts.Warnings };
     }
 
     public async Task RunAsync(ApplyAndRecoverSteps run, CancellationToken cancellationToken)

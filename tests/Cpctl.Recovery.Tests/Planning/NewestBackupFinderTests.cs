@@ -100,7 +100,7 @@ public sealed class NewestBackupFinderTests
     public async Task Verify_TheBackupOpens_KeepsWhatItSaysOfItself()
     {
         var listed = new BackupCandidate("s3://backups/prod", "latest", null);
-        var opened = listed with { Version = "v1.34.3", Nodes = [new("cp1", "10.0.0.1")], Warning = "a warning" };
+        var opened = listed with { Version = "v1.34.3", Nodes = [new("cp1", "10.0.0.1")], Warnings = ["one", "another"] };
 
         Assert.Equal(opened, await BackupRestoreCheck.VerifyAsync(listed, () => Task.FromResult(opened), Assert.Fail));
     }
