@@ -42,7 +42,7 @@ public sealed class WatchFollowerTests
         Assert.Equal(["watch: timed out", null], follower.Log.Attempts().Select(attempt => attempt.Failure));
     }
 
-    [Fact]
+    [Fact(Timeout = 120_000)]
     public async Task Run_TheWatchStaysSilent_OpensAgain()
     {
         using var end = new CancellationTokenSource();
