@@ -44,6 +44,7 @@ public static class PreflightCatalog
         StaleCniConfigCheck.Definition,
         PodNetworkCheck.Definition,
         KmsPluginCheck.Definition,
+        OldEtcdCheck.Definition,
         ImagesCheck.Definition,
     ];
 

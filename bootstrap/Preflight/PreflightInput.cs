@@ -50,6 +50,9 @@ public sealed record PreflightInput
     /// <summary>The endpoints of the KMS plugins needed to decrypt an existing cluster's Secrets.</summary>
     public IReadOnlyList<string> KmsEndpoints { get; init; } = [];
 
+    /// <summary>The etcd addresses in a backup that answer with a certificate of another CA.</summary>
+    public IReadOnlyList<Uri> UnknownEtcdServers { get; init; } = [];
+
     /// <summary>Preflight checks whose errors are downgraded to warnings.</summary>
     public IReadOnlyList<string> Ignored { get; init; } = [];
 

@@ -18,29 +18,20 @@ internal static class OldClusterProbe
     /// <param name="members">The members listed in the backup.</param>
     /// <param name="authorities">The cluster's etcd CAs.</param>
     /// <param name="canYield">Whether the old nodes run cpctl, so that the error can suggest --take-over.</param>
-    /// <param name="warn">Receives the servers of other CAs. Nothing tells another cluster from this one after a rotation.</param>
+    /// <returns>The URLs that answer with a certificate of another CA.</returns>
     /// <exception cref="CpctlException">Exit code 3: an old etcd member answers.</exception>
-    public static async Task RefuseRunningAsync(
+    public static async Task<IReadOnlyList<Uri>> RefuseRunningAsync(
         IEnumerable<EtcdMemberListEntry> members,
         CaKeyRing authorities,
         bool canYield,
-        Action<string> warn,
         CancellationToken cancellationToken
     )
     {
         var urls = members.Where(member => !member.IsLearner).SelectMany(member => member.ClientUrls);
         var byTrust = await ProbeAsync(urls, authorities, cancellationToken);
-        foreach (var url in byTrust[false])
-        {
-            warn(
-                $"{url.Authority}, an address of this backup's cluster, answers with a certificate of another CA. If etcd's CA was rotated "
-                    + "after the backup, the old cluster still runs: stop its nodes, or two clusters will serve"
-            );
-        }
-
         var living = byTrust[true].ToList();
         if (living.Count == 0)
-            return;
+            return [.. byTrust[false]];
         throw new CpctlException(
             ExitCode.Refused,
             "the cluster in this backup still runs",

@@ -3,6 +3,7 @@ using Cpctl.Bootstrap.Install;
 using Cpctl.Bootstrap.Install.Endpoint;
 using Cpctl.Bootstrap.Install.Phases;
 using Cpctl.Bootstrap.Preflight;
+using Cpctl.Bootstrap.Preflight.Checks;
 using Cpctl.Cluster.Nodes;
 using Cpctl.Etcd.Client;
 using Cpctl.NodeLocal.Cri;
@@ -87,38 +88,39 @@ internal sealed class RestoreSequence(NodeServices services, ICri cri)
         CancellationToken cancellationToken
     )
     {
-        var report = await PreflightRunner
-            .Standard(services.Host, cri, services.Time)
-            .RunAsync(
-                InstallPreflightInputBuilder.Subject(request, services.Paths) with
-                {
-                    KmsEndpoints = cluster.KmsEndpoints,
-                },
-                cancellationToken
-            );
-        foreach (var warning in report.Warnings)
-            warn($"{warning.What} ({warning.Remedy})");
-        report.ThrowIfBlocked();
+        var subject = InstallPreflightInputBuilder.Subject(request, services.Paths) with { KmsEndpoints = cluster.KmsEndpoints };
+        await PassPreflightAsync(subject, warn, cancellationToken);
 
         // Skip the checks for a running old cluster when resuming or with --take-over, where that cluster is expected to respond.
         if (request.IsResumed || request.Record.Restored?.TakenOver is not null)
             return;
 
         // Run the checks concurrently, because each waits seconds for lost machines. The first refusal in list order is reported.
+        var unknown = OldClusterProbe.RefuseRunningAsync(
+            cluster.Members,
+            cluster.EtcdAuthorities,
+            canYield: cluster is OpenedBackup,
+            cancellationToken
+        );
         Task[] refusals =
         [
-            OldClusterProbe.RefuseRunningAsync(
-                cluster.Members,
-                cluster.EtcdAuthorities,
-                canYield: cluster is OpenedBackup,
-                warn,
-                cancellationToken
-            ),
+            unknown,
             SharedEndpointGuard.RefuseOccupiedAsync(request.Record, cancellationToken),
             BootstrapVirtualIPHolder.RefuseTakenAsync(request.Record, services.Time, cancellationToken),
         ];
         await Task.WhenAll(refusals).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         foreach (var refusal in refusals)
             await refusal;
+
+        subject = subject with { OnlyCheck = OldEtcdCheck.Definition.Name, UnknownEtcdServers = await unknown };
+        await PassPreflightAsync(subject, warn, cancellationToken);
+    }
+
+    private async Task PassPreflightAsync(PreflightInput subject, Action<string> warn, CancellationToken cancellationToken)
+    {
+        var report = await PreflightRunner.Standard(services.Host, cri, services.Time).RunAsync(subject, cancellationToken);
+        foreach (var warning in report.Warnings)
+            warn($"{warning.What} ({warning.Remedy})");
+        report.ThrowIfBlocked();
     }
 }

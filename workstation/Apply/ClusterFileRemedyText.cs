@@ -11,6 +11,7 @@ internal static class ClusterFileRemedyText
         ("--node-name", "hosts[].name"),
         ("--registry-credentials", "registryCredentials"),
         ("--ignore kms-plugin", "ignore: [kms-plugin]"),
+        ("--ignore old-etcd", "ignore: [old-etcd]"),
         ("Join with another name, or remove the existing node first.", "Set another hosts[].name."),
         ("Join with another address of this machine.", "Set another hosts[].nodeIP."),
         ("cpctl images load FILE", "images: [FILE]"),

@@ -305,6 +305,16 @@ public sealed class PreflightRunnerTests : IDisposable
         Assert.Contains($"its plugin at {endpoint} can't be used", finding.What, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("", Severity.Error)]
+    [InlineData("old-etcd", Severity.Warning)]
+    public async Task Run_AnUnknownEtcdAtAnOldAddress_BlocksUnlessIgnored(string ignored, Severity expected)
+    {
+        var report = await RunAsync(Subject() with { UnknownEtcdServers = [new("https://192.0.2.1:2379")], Ignored = [ignored] });
+
+        Assert.Equal([(expected, "old-etcd")], report.Findings.Select(finding => (finding.Severity, finding.Check)));
+    }
+
     [Fact]
     public async Task ThrowIfBlocked_SeveralProblems_NamesAllWithTheirRemedies()
     {

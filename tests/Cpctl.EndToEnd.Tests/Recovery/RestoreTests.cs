@@ -24,6 +24,20 @@ public sealed class RestoreTests(FreshNodes nodes)
     public async Task Restore_TheOnlyNodeGone_TheSameClusterOnAnotherMachine() =>
         await LoseAndRestoreAsync(lost: 1, megabytes: 1, joining: 0);
 
+    /// <summary>The restore gets an endpoint of its own, so that only etcd shows that the old cluster runs.</summary>
+    private static async Task StopsAlsoAfterARotationAsync(Node old, Node fresh)
+    {
+        (await old.CpctlAsync("certs", "rotate", "etcd")).EnsureSuccess();
+        await fresh.BashAsync("echo \"spec: {controlPlaneEndpoint: '$(hostname -i):6443'}\" > /root/own.yaml");
+        string[] restore = ["restore", CarriedFiles.Bundle, "--identity", CarriedFiles.Key, "--patch", "/root/own.yaml"];
+
+        var stopped = await fresh.CpctlAsync([.. restore, "--yes"]);
+
+        Assert.Contains("--ignore old-etcd", stopped.Error, StringComparison.Ordinal);
+        Assert.Equal(1, stopped.ExitCode);
+        (await fresh.CpctlAsync([.. restore, "--ignore", "old-etcd", "--dry-run"])).EnsureSuccess();
+    }
+
     private async Task LoseAndRestoreAsync(int lost, int megabytes, int joining)
     {
         var old = await Task.WhenAll(Enumerable.Range(1, lost).Select(i => nodes.AddAsync($"lost{i}")));
@@ -46,6 +60,8 @@ public sealed class RestoreTests(FreshNodes nodes)
             var refused = await fresh.CpctlAsync("restore", CarriedFiles.Bundle, "--identity", CarriedFiles.Key, "--yes");
             Assert.Equal(3, refused.ExitCode);
             Assert.Contains("the cluster in this backup still runs", refused.Error, StringComparison.Ordinal);
+            if (lost == 1)
+                await StopsAlsoAfterARotationAsync(old[0], fresh);
             foreach (var node in old)
             {
                 await nodes.RemoveAsync(node);
