@@ -43,7 +43,7 @@ internal static class InPlacePlanText
     /// <param name="present">The hashes of the running cluster's objects; null if they could not be read.</param>
     public static string RevivedAccess(SecurityObjectHashes backup, SecurityObjectHashes? present) =>
         (present?.ControlPlane, backup.ControlPlane) is ({ } now, { } then)
-            ? RestoredAccessWarning.Of(backup, present!, InPlaceControlPlaneMerger.Spec(now, then), RetainedEtcdKeys.Has)
+            ? RestoredAccessWarning.Of(backup, present!, (now["spec"], InPlaceControlPlaneMerger.Spec(now, then)), RetainedEtcdKeys.Has)
             : "etcd did not answer in time, so the backup was not compared with the cluster. Deleted role bindings, service accounts and "
                 + "Secrets come back, and Jobs and CronJobs may run again.";
 

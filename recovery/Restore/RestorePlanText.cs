@@ -52,6 +52,12 @@ internal static class RestorePlanText
             2
         );
 
+    /// <summary>Says until when and why the restore pauses backups; null if none run by themselves.</summary>
+    public static string? Pause(BackupSpec? backup) =>
+        backup is { Schedule: not null } or { Drill: not null } or { Continuous: not null }
+            ? "paused until `cpctl backup resume`: the old cluster may still write to the same destination"
+            : null;
+
     private static string Trial(ControlPlaneSpec spec) =>
         spec.TrialVersion() is { } version ? $", emulated by {version} until `cpctl upgrade commit` or `cpctl upgrade undo`" : "";
 
@@ -79,16 +85,7 @@ internal static class RestorePlanText
             2
         );
 
-    /// <summary>
-    /// The plan's line that says scheduled backups are paused, because the old cluster may still write to the same destination.
-    /// </summary>
-    private static IndentedText Backups(BackupSpec? backup) =>
-        new(
-            backup is { Schedule: not null } or { Drill: not null } or { Continuous: not null }
-                ? "\nbackups     paused until `cpctl backup resume`: the old cluster may still write to the same destination"
-                : "",
-            2
-        );
+    private static IndentedText Backups(BackupSpec? backup) => new(Pause(backup) is { } pause ? $"\nbackups     {pause}" : "", 2);
 
     private static IndentedText Patched(SavedBootstrapSettings record)
     {

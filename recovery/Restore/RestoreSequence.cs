@@ -66,7 +66,8 @@ internal sealed class RestoreSequence(NodeServices services, ICri cri)
 
         // Archive the restore's progress file last, because an unfinished restore can't be resumed without it.
         SavedBootstrapSettings.Retire(services.Paths, services.Time);
-        return NextStepsMessage.Text(installation, objects.Token);
+        var pause = cluster is OpenedBackup ? RestorePlanText.Pause(request.Record.ControlPlane.Spec.Backup) : null;
+        return NextStepsMessage.Text(installation, objects.Token) + (pause is null ? "" : $"\nBackups are {pause}.\n");
     }
 
     private static IEnumerable<IPhase> TakingOver(InstallContext installation, IClusterRestoreSource cluster, EtcdClientPool pool) =>

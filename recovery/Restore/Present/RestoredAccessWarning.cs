@@ -52,10 +52,16 @@ public static class RestoredAccessWarning
     }
 
     /// <summary>Lists the differences between the backup and the running cluster that the restore undoes.</summary>
+    /// <param name="spec">The running spec with the user's patch, and the spec after the restore.</param>
     /// <param name="stays">Whether an etcd key is kept from the running cluster instead of restored.</param>
-    internal static string Of(SecurityObjectHashes backup, SecurityObjectHashes present, JsonObject restored, Func<string, bool> stays)
+    internal static string Of(
+        SecurityObjectHashes backup,
+        SecurityObjectHashes present,
+        (JsonNode? Wanted, JsonObject Restored) spec,
+        Func<string, bool> stays
+    )
     {
-        List<string> lines = [.. Line("settings that go back", Fields(present.ControlPlane?["spec"], restored), field => $"spec.{field}")];
+        List<string> lines = [.. Line("settings that go back", Fields(spec.Wanted, spec.Restored), field => $"spec.{field}")];
         foreach (var (folder, kind) in SecurityObjectHashes.Grants.Concat(SecurityObjectHashes.Restrictions))
         {
             var differing = Below(backup, folder).Where(key => !stays(key) && Differs(key)).ToLookup(present.Hashes.ContainsKey);

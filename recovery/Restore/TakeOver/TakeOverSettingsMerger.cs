@@ -31,7 +31,7 @@ internal static class TakeOverSettingsMerger
     {
         var restored = Patched(backup.ControlPlane?["spec"] as JsonObject ?? [], patch);
         return present?.ControlPlane?["spec"] is JsonObject now
-            ? RestoredAccessWarning.Of(backup, present, Spec(restored, now, patch), TakeOverEtcdKeys.Has)
+            ? RestoredAccessWarning.Of(backup, present, (Patched(now, patch), Spec(restored, now, patch)), TakeOverEtcdKeys.Has)
             : RestoredAccessWarning.Of(backup, restored);
     }
 

@@ -95,6 +95,17 @@ public sealed class RestoredAccessWarningTests
         );
     }
 
+    [Fact]
+    public void TakeOver_WithAPatch_DoesNotListItAsUndone()
+    {
+        var backup = Objects((Cluster, """{"spec":{"kubelet":{"maxPods":1,"podsPerCore":1}}}"""));
+        var present = Objects((Cluster, """{"spec":{"kubelet":{"maxPods":1,"podsPerCore":2}}}"""));
+
+        var plan = TakeOverSettingsMerger.RevivedAccess(backup, present, """{"kubelet":{"maxPods":77}}""");
+
+        Assert.EndsWith("settings that go back: spec.kubelet.podsPerCore", plan, StringComparison.Ordinal);
+    }
+
     private static string[] Plans(SecurityObjectHashes backup, SecurityObjectHashes present) =>
         [InPlacePlanText.RevivedAccess(backup, present), TakeOverSettingsMerger.RevivedAccess(backup, present, patch: null)];
 
