@@ -5,7 +5,7 @@ using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.StaticPods.Upgrades;
 
-/// <summary>The effects of a changed spec on workers, registries, backups, archives and updates. Pure.</summary>
+/// <summary>The effects of a changed spec on workers, the pod network, registries, backups, archives and updates. Pure.</summary>
 internal static class SpecSideEffectsPreview
 {
     public static IEnumerable<PreviewedChange> Of(ControlPlaneSpec present, UpgradePlanInputs facts, ClusterRenderInputs cluster)
@@ -17,6 +17,7 @@ internal static class SpecSideEffectsPreview
         return
         [
             .. Workers(present, facts, cluster),
+            .. If("podNetwork", [PodNetwork(present.PodNetwork, wanted.PodNetwork)]),
             .. If("registries", Registries(present.Registries, wanted.Registries)),
             .. If("backup", Backups(present.Backup, wanted.Backup)),
             .. If("archives", Archives(present.Archives, wanted.Archives)),
@@ -28,6 +29,14 @@ internal static class SpecSideEffectsPreview
             ),
         ];
     }
+
+    private static PreviewedChange PodNetwork(PodNetworkSpec? present, PodNetworkSpec? wanted) =>
+        (present, wanted) switch
+        {
+            (_, null) => PreviewedChange.Deletion("the pod network: every pod on it stops until another network plugin runs"),
+            (null, _) => new("pod network: every node gets it"),
+            _ => new("pod network: traffic between nodes is interrupted until the rollout ends"),
+        };
 
     private static string Spares(ControlPlaneSizeSpec? nodes) =>
         nodes is null

@@ -77,6 +77,7 @@ public static class ClusterConfigReader
             // Ignore status, which only the server writes; the file may come from "kubectl get -o yaml".
             _root.Remove("status");
             CheckIdentity();
+            CheckPodNetworkHasValue();
             CheckSchema();
             ControlPlaneDefaults.Apply(_root);
             var value = _root.Deserialize(ApiJson.Default.ControlPlane)!;
@@ -163,6 +164,14 @@ public static class ClusterConfigReader
             }
 
             _root[field] = expected;
+        }
+
+        // Deleting the last line below the field leaves it without a value, which would stop every pod.
+        private void CheckPodNetworkHasValue()
+        {
+            const string path = "spec.podNetwork";
+            if (document.TextOf(path) is "" && _root["spec"] is JsonObject spec && spec["podNetwork"] is null)
+                Add(path, true, "has no value", "that means no pod network", "Write podNetwork: {} to have one, or delete the line.");
         }
 
         private void CheckSchema()

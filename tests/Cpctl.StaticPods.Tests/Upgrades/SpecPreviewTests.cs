@@ -37,6 +37,12 @@ public sealed class SpecPreviewTests
         );
     }
 
+    [Theory]
+    [InlineData("null", 1)]
+    [InlineData("""{"vxlan": "Always"}""", 0)]
+    public void Of_ThePodNetwork_ItsRemovalIsADeletion(string value, int deletions) =>
+        Assert.Equal(deletions, Preview($$"""{"podNetwork": {{value}} }""", network: new()).Deletions.Count);
+
     [Fact]
     public void Of_AKms_SaysThatTheEncryptionKeyIsRotated()
     {
@@ -60,9 +66,10 @@ public sealed class SpecPreviewTests
         Assert.Contains(preview.Findings, finding => finding is { Severity: Severity.Error, About: "spec.networking.podSubnet" });
     }
 
-    private static SpecPreview Preview(string fields, string version = "v1.20.2")
+    private static SpecPreview Preview(string fields, string version = "v1.20.2", PodNetworkSpec? network = null)
     {
         var present = TestSpecs.Spec(version);
+        present.PodNetwork = network;
         return SpecPreview.Of(
             present,
             new UpgradePlanInputs

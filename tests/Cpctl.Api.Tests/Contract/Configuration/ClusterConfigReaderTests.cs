@@ -20,6 +20,13 @@ public sealed class ClusterConfigReaderTests
         Assert.Equal("cluster", result.Value.Metadata.Name);
     }
 
+    [Theory]
+    [InlineData("", "has no value")]
+    [InlineData("{}", null)]
+    [InlineData("null", null)]
+    public void Read_PodNetworkWithoutAValue_IsAProblem(string value, string? expected) =>
+        Assert.Equal(expected, Read($"  podNetwork: {value}\n  version: v1.20.2\n").Problems.SingleOrDefault()?.What);
+
     [Fact]
     public void Read_Json_Works()
     {
