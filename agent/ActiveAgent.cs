@@ -247,7 +247,7 @@ internal sealed class ActiveAgent : IDisposable
     private PodNetworkController ComposePodNetwork()
     {
         var (paths, time) = (_core.Options.Paths, _core.Options.Time);
-        return new PodNetworkController(
+        var controller = new PodNetworkController(
             paths,
             _core.Node,
             new Informer<KubeNode>(_core.Client, ResourceTypes.Nodes, new InformerOptions(), time, _core.ApiLogger)
@@ -258,6 +258,8 @@ internal sealed class ActiveAgent : IDisposable
             () => _core.Memory.State.LastGood is { } good && _core.Staged.ReadSource(good) is { } last ? NodeSettings.Of(last) : null,
             time
         );
+        _core.Memory.Prepared = controller.Wake;
+        return controller;
     }
 
     private Func<CancellationToken, Task<NodeCapacity?>> Room(Func<string, bool> isIgnored) =>

@@ -63,6 +63,7 @@ internal sealed class StepExecutor(
             case ApplyStep.Prepare:
                 await parts.Preparation.PrepareAsync(node.Target, cancellationToken);
                 parts.Memory.PreparedFor = node.Target.Number;
+                parts.Memory.Prepared?.Invoke();
                 break;
             case ApplyStep.Restage(var slot):
                 revisions.Restage(node.Target.Number, slot);

@@ -33,9 +33,9 @@ public static class CniConfiguration
             .Where(file => Path.GetExtension(file) is ".conf" or ".conflist" or ".json")
             .Order(StringComparer.Ordinal);
 
-    /// <summary>Returns the path of another plugin's configuration that containerd prefers to cpctl's; null if there is none.</summary>
-    public static string? Preferred(NodePaths paths) =>
-        Files(paths).FirstOrDefault() is { } first && string.CompareOrdinal(first, FilePath(paths)) < 0 ? paths.OnNode(first) : null;
+    /// <summary>Lists the configurations of other plugins that containerd prefers to cpctl's.</summary>
+    public static IEnumerable<string> Preferred(NodePaths paths) =>
+        Files(paths).Where(file => string.CompareOrdinal(file, FilePath(paths)) < 0);
 
     internal static string FilePath(NodePaths paths) => Path.Combine(paths.CniConfigDirectory, FileName);
 

@@ -41,6 +41,9 @@ internal sealed class PodNetworkController(
         (before.Spec?.PodCIDRs ?? []).SequenceEqual(now.Spec?.PodCIDRs ?? [], StringComparer.Ordinal)
         && (before.Status?.Addresses ?? []).SequenceEqual(now.Status?.Addresses ?? []);
 
+    /// <summary>Applies new settings at once, so that a verification after their rollout tests them.</summary>
+    public void Wake() => _wakeup.Set();
+
     public Task RunAsync(CancellationToken cancellationToken) =>
         Task.WhenAll(
             WatchNodesAsync(cancellationToken),
@@ -61,7 +64,7 @@ internal sealed class PodNetworkController(
             return Interval;
         }
 
-        if (CniConfiguration.Preferred(paths) is { } other)
+        if (CniConfiguration.Preferred(paths).Select(paths.OnNode).FirstOrDefault() is { } other)
         {
             TrackedWorkAttempt.Fail(
                 $"containerd uses {other} instead of spec.podNetwork",

@@ -2,8 +2,10 @@ using System.Net;
 using System.Net.Sockets;
 using Cpctl.Agent.Nftables;
 using Cpctl.Agent.Platform;
+using Cpctl.Api.Contract;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Cri;
+using Cpctl.NodeLocal.Host;
 
 namespace Cpctl.Agent.PodNetwork;
 
@@ -27,6 +29,11 @@ public sealed class PodNetworkSetup(NodePaths paths, ICri cri, TimeProvider time
     internal IPodRoutes Routes { get; init; } = new PodRoutes();
 
     internal bool IsInstalled => Directory.Exists(_addresses) || File.Exists(_file);
+
+    private IEnumerable<string> PodFiles =>
+        (Directory.Exists(_addresses) ? Directory.GetFiles(_addresses) : []).Where(file =>
+            IPAddress.TryParse(Path.GetFileName(file), out _)
+        );
 
     /// <summary>Removes the network from a node whose pods have stopped. Does nothing if the node never had it.</summary>
     public async Task RemoveAsync(CancellationToken cancellationToken)
@@ -58,12 +65,7 @@ public sealed class PodNetworkSetup(NodePaths paths, ICri cri, TimeProvider time
     internal async Task StopPodsAndRemoveAsync(CancellationToken cancellationToken)
     {
         AtomicFile.Write(_file, CniConfiguration.Closed, FileModes.Public);
-        var sandboxes =
-            from file in Directory.Exists(_addresses) ? Directory.GetFiles(_addresses) : Array.Empty<string>()
-            where IPAddress.TryParse(Path.GetFileName(file), out _)
-            from id in File.ReadLines(file).Take(1)
-            where id.Length > 0
-            select id;
+        var sandboxes = from file in PodFiles from id in File.ReadLines(file).Take(1) where id.Length > 0 select id;
         await Task.WhenAll(sandboxes.ToHashSet(StringComparer.Ordinal).Select(id => StopPodAsync(id, cancellationToken)));
         await RemoveAsync(cancellationToken);
     }
@@ -88,6 +90,23 @@ public sealed class PodNetworkSetup(NodePaths paths, ICri cri, TimeProvider time
         AtomicFile.Write(_file, CniConfiguration.Render(plan, paths.OnNode(paths.CniDataDirectory)), FileModes.Public);
         foreach (var pods in plan.ClusterSubnets)
             await AllowForwardingAsync(pods, cancellationToken);
+        foreach (var pods in plan.OwnSubnets)
+            RequireForwarding(pods);
+    }
+
+    /// <summary>The ptp plugin switches forwarding on for each new pod, but a reload of the host's sysctls may switch it off.</summary>
+    private void RequireForwarding(IPNetwork pods)
+    {
+        var name = FamilyOf(pods) == "ip" ? "net.ipv4.ip_forward" : "net.ipv6.conf.all.forwarding";
+        if (HostFileReader.TryRead(paths.At($"proc/sys/{name.Replace('.', '/')}")) == "0" && PodFiles.Any())
+        {
+            throw new CpctlException(
+                ExitCode.Failed,
+                "the node's pods are cut off",
+                $"{name} is 0",
+                $"Run `sysctl {name}=1` there, and correct what has set it, such as /etc/sysctl.conf."
+            );
+        }
     }
 
     /// <summary>

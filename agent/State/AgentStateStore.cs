@@ -12,6 +12,9 @@ internal sealed class AgentStateStore(NodePaths paths)
     /// <summary>The revision for which this agent process has prepared the node's certificates and binaries; null if none.</summary>
     public long? PreparedFor { get; set; }
 
+    /// <summary>Called when the node is prepared for a revision, whose settings are then on disk.</summary>
+    public Action? Prepared { get; set; }
+
     /// <summary>The last failed image pull; null when there is none.</summary>
     public ImageProblem? ImageProblem { get; set; }
 

@@ -78,9 +78,11 @@ internal sealed class ClusterKeysPhase(JoinContext joining) : IPhase
     /// <exception cref="CpctlException">The cluster's kubelet settings or pod network would not work on this machine.</exception>
     private Task CheckKubeletAsync(IPhaseProgress progress, CancellationToken cancellationToken) =>
         CheckAsync(
-            joining.ControlPlane.Status?.Upgrade?.Trial is not { IsOpen: true }
-                ? [CgroupDriverCheck.Definition, PodNetworkCheck.Definition]
-                : [CgroupDriverCheck.Definition, PodNetworkCheck.Definition, KubeletCheck.Definition],
+            [
+                CgroupDriverCheck.Definition,
+                .. joining.ControlPlane.Spec.PodNetwork is null ? [] : new[] { StaleCniConfigCheck.Definition, PodNetworkCheck.Definition },
+                .. joining.ControlPlane.Status?.Upgrade?.Trial is { IsOpen: true } ? new[] { KubeletCheck.Definition } : [],
+            ],
             JoinPreflightInput.Subject(joining.Input.Node, joining.IsWorker, joining.Paths) with
             {
                 Spec = joining.ControlPlane.Spec,

@@ -11,8 +11,7 @@ internal static class PodNetworkCheck
         new(
             "pod-network",
             Severity.Error,
-            "with `spec.podNetwork`, containerd finds the CNI reference plugins, no other network is configured, "
-                + "and Docker does not block forwarding",
+            "with `spec.podNetwork`, containerd finds the CNI reference plugins, and Docker does not block forwarding",
             RunAsync
         );
 
@@ -21,9 +20,6 @@ internal static class PodNetworkCheck
         List<Finding> findings = [];
         if (subject.Spec?.PodNetwork is null && !subject.HasVxlan)
             return findings;
-
-        if (CniConfiguration.Preferred(subject.Paths) is { } other)
-            findings.Add(Finding.Error($"containerd would use {other} instead of spec.podNetwork", "Remove that file, or the field."));
 
         var folders = (await machine.Cri.SettingsAsync(token)).NetworkPluginDirectories;
         var missing = CniConfiguration

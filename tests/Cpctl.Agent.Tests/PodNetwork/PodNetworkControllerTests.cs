@@ -1,4 +1,5 @@
 using Cpctl.Agent.PodNetwork;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.KubeClient.Runtime;
 using Cpctl.NodeLocal.Tests;
@@ -69,6 +70,19 @@ public sealed class PodNetworkControllerTests : IDisposable
         _committed = new();
         await RoundAsync("clusterName: a");
         Assert.Equal(("", false), (Routes, _machine.Setup.IsInstalled));
+    }
+
+    [Fact]
+    public async Task RoundAsync_ForwardingIsOff_FailsOnceThereIsAPod()
+    {
+        TemporaryNode.Write(_machine.Paths.At("proc/sys/net/ipv4/ip_forward"), "0\n");
+        await ListNodesAsync();
+        await RoundAsync("podNetwork: {}");
+        TemporaryNode.Write(Path.Combine(_machine.Paths.CniDataDirectory, CniConfiguration.Network, "10.244.0.2"));
+
+        var failure = await Assert.ThrowsAsync<CpctlException>(() => RoundAsync("podNetwork: {}"));
+
+        Assert.Equal("net.ipv4.ip_forward is 0", failure.Why);
     }
 
     [Theory]

@@ -151,6 +151,17 @@ public sealed class OrdinaryMachineTests : IDisposable
         Assert.Equal(expected, (await RunAsync(subject)).SingleOrDefault()?.What);
     }
 
+    [Fact]
+    public async Task Run_PodNetworkBehindTwoConfigurations_NamesBothAndCanFixOnlyTheLeftover()
+    {
+        TemporaryNode.Write(_node.Paths.At("etc/cni/net.d/10-flannel.conflist"));
+        TemporaryNode.Write(_node.Paths.At("etc/cni/net.d/11-mine.conf"));
+
+        var findings = await RunAsync(Subject("{}") with { HasVxlan = true, OnlyCheck = "network-leftovers" });
+
+        Assert.Equal([(true, false), (true, true)], findings.Select(finding => (finding.IsError, finding.IsManual)));
+    }
+
     [Theory]
     [InlineData("legacy", "-P FORWARD DROP", "pod-network")]
     [InlineData("legacy", "-P FORWARD ACCEPT", null)]
