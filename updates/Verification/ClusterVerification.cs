@@ -100,7 +100,7 @@ public sealed class ClusterVerification(IKubernetesClient api, PodExec exec, Tim
         foreach (var check in first)
             yield return await check;
 
-        var services = new ServiceChecks(api, new TestPodNetworkProber(exec, ns, time), manifests, each.Running);
+        var services = new ServiceChecks(api, new TestPodNetworkProber(exec, ns, time), manifests, each.Running, limit);
         Task<CheckResult>[] inPods =
         [
             _runner.CheckAsync("logs", () => each.LogsAsync(cancellationToken)),

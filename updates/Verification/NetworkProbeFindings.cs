@@ -15,7 +15,7 @@ internal static class NetworkProbeFindings
                 from,
                 $"its pod does not reach the pod on {peer.Node} ({peer.Ip}): {result.Problem}",
                 $"Check the network plugin on {from} and {peer.Node}, and the firewall and the MTU between them. "
-                    + "With spec.podNetwork, set `vxlan: Always` if the network drops packets with pod addresses, as clouds do."
+                    + "With spec.podNetwork, VXLAN needs UDP port 4789, and networks that drop pod addresses (clouds) need `vxlan: Always`."
             );
 
     /// <param name="node">The node of the probing pod.</param>

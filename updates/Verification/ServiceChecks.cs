@@ -6,7 +6,14 @@ using Cpctl.KubeClient;
 namespace Cpctl.Updates.Verification;
 
 /// <summary>Checks that test pods can reach each other, Services and DNS.</summary>
-internal sealed class ServiceChecks(IKubernetesClient api, TestPodNetworkProber probes, TestManifests manifests, NodeTestPods pods)
+/// <param name="timeout">How long a new pod or Service may take to answer. On busy nodes, kube-proxy needs over ten seconds.</param>
+internal sealed class ServiceChecks(
+    IKubernetesClient api,
+    TestPodNetworkProber probes,
+    TestManifests manifests,
+    NodeTestPods pods,
+    TimeSpan timeout
+)
 {
     public const string ApiService = "kubernetes";
     public const string DnsService = "kube-dns";
@@ -19,9 +26,6 @@ internal sealed class ServiceChecks(IKubernetesClient api, TestPodNetworkProber 
 
     /// <summary>The time limit for probing a pod or Service that already exists, and so should answer at once.</summary>
     private static readonly TimeSpan ExistingLimit = TimeSpan.FromSeconds(2);
-
-    /// <summary>How long a new Service may take to work on every node. On busy nodes, kube-proxy needs over ten seconds.</summary>
-    private static readonly TimeSpan NewLimit = TimeSpan.FromSeconds(30);
 
     private readonly ConcurrentDictionary<NodeTestPod, Task<Finding?[]>> _probed = [];
 
@@ -48,7 +52,7 @@ internal sealed class ServiceChecks(IKubernetesClient api, TestPodNetworkProber 
 
         var service = await api.CreateAsync(TestResourceTypes.Services, manifests.Service, cancellationToken);
         var target = ProbeTarget.Of(ProbeKind.Answer, AddressOf(service), TestManifests.ServicePort);
-        return await TryAsync(_ => target, NewLimit, (pod, result) => NetworkProbeFindings.OfService(pod.Node, result), cancellationToken);
+        return await TryAsync(_ => target, timeout, (pod, result) => NetworkProbeFindings.OfService(pod.Node, result), cancellationToken);
     }
 
     public async Task<CheckFindings> DnsAsync(CancellationToken cancellationToken)
@@ -60,7 +64,7 @@ internal sealed class ServiceChecks(IKubernetesClient api, TestPodNetworkProber 
         var target = new ProbeTarget(ProbeKind.Resolve, ApiName);
         return await TryAsync(
             _ => target,
-            NewLimit,
+            timeout,
             (pod, result) => NetworkProbeFindings.OfName(pod.Node, expected, result),
             cancellationToken
         );
@@ -94,7 +98,7 @@ internal sealed class ServiceChecks(IKubernetesClient api, TestPodNetworkProber 
     private Task<Finding?[]> ProbePodsAsync(NodeTestPod from, CancellationToken cancellationToken) => _probed.GetOrAdd(from, async pod =>
         {
             NodeTestPod[] targets = [pod, .. pods.PeersOf(pod)];
-            var results = await probes.TryAsync(pod, NewLimit, [.. targets.Select(AddressOf)], cancellationToken);
+            var results = await probes.TryAsync(pod, timeout, [.. targets.Select(AddressOf)], cancellationToken);
             return [.. targets.Zip(results, (peer, result) => NetworkProbeFindings.OfPeer(pod.Node, peer, result))];
         });
 

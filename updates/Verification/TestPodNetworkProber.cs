@@ -25,7 +25,7 @@ internal sealed class TestPodNetworkProber(PodExec exec, string run, TimeProvide
         CancellationToken cancellationToken
     )
     {
-        var seconds = limit.TotalSeconds.ToString("0", CultureInfo.InvariantCulture);
+        var seconds = Math.Ceiling(limit.TotalSeconds).ToString("0", CultureInfo.InvariantCulture);
         string[] command = [ComponentNames.CpctlPath, "verify-pod", "probe", run, seconds, .. targets.Select(target => target.ToString())];
         using var output = new MemoryStream();
         using var limited = new TimeoutToken(limit + Grace, time, cancellationToken);

@@ -48,8 +48,8 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
     /// </summary>
     public TimeSpan ReconnectLimit { get; init; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>Waits for the rollout before the cluster is verified, so that the verification tests the new settings.</summary>
-    public Func<CancellationToken, Task> FollowRollout { get; set; } = _ => Task.CompletedTask;
+    /// <summary>Waits for the rollout, so that the verification tests the new settings. Returns false if it is not complete.</summary>
+    public Func<CancellationToken, Task<bool>> FollowRollout { get; set; } = _ => Task.FromResult(true);
 
     /// <summary>Whether nodes missing from the cluster file are drained before removal. False in a recovery, where they are dead.</summary>
     public bool Drains { get; init; }
@@ -264,11 +264,11 @@ internal sealed class ApplyAndRecoverSteps : IDisposable
         else if (Fleet.Hosts.All(host => host.Failure is null))
         {
             await apiHost.WaitForNodesAsync(Fleet.Hosts.Select(host => host.Name), cancellationToken);
-            await FollowRollout(cancellationToken);
+            var isComplete = await FollowRollout(cancellationToken);
             if (hasPruned)
                 await apiHost.WaitForDnsAsync(cancellationToken);
             await apiHost.VerifyAsync(ReconnectLimit, cancellationToken);
-            await apiHost.AskAsync(new WorkstationClusterRequest(null, [], IsDryRun: false, MarksVerified: true), cancellationToken);
+            await apiHost.AskAsync(new WorkstationClusterRequest(null, [], IsDryRun: false, MarksVerified: isComplete), cancellationToken);
             Notes.Add("The cluster passed `cpctl verify`.");
         }
     }

@@ -1,6 +1,7 @@
 using Cpctl.Api.Contract;
 using Cpctl.Recovery.Age;
 using Cpctl.Recovery.Bundles;
+using Cpctl.StaticPods.Rollouts;
 using Cpctl.Workstation.Files;
 using Cpctl.Workstation.Hosts;
 using Cpctl.Workstation.Ssh;
@@ -48,7 +49,7 @@ public sealed class ClusterApply(ClusterFile file, SshOptions ssh, TimeProvider 
             var (apiHost, found) = await KubectlHost.FindAsync(run.ControlPlaneNodes, request, time, cancellationToken);
             apiHost.Fleet = IsDryRun ? null : run.Fleet;
             var spec = new ClusterSpecApplier(file, run, apiHost, IsDryRun, RolloutLimit, time);
-            run.FollowRollout = spec.FollowAsync;
+            run.FollowRollout = async token => (await spec.FollowAsync(token)).Phase == RolloutPhase.Complete;
             found = await spec.ApplyAsync(found, cancellationToken);
             await run.RunAsync(apiHost, found, member => Prunes && member.WasListed, cancellationToken);
             if (IsDryRun)

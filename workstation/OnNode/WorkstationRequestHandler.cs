@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Text;
 using System.Text.Json;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
@@ -16,9 +14,6 @@ namespace Cpctl.Workstation.OnNode;
 /// </summary>
 public static class WorkstationRequestHandler
 {
-    /// <summary>The ControlPlane annotation with a hash of the nodes that last passed <c>cpctl verify</c> together.</summary>
-    private const string VerifiedAnnotation = "cpctl.dev/verified-nodes";
-
     /// <summary>The annotation that marks a ControlPlaneNode which a cluster file has listed.</summary>
     private const string ListedAnnotation = "cpctl.dev/listed";
 
@@ -93,11 +88,10 @@ public static class WorkstationRequestHandler
         var pools = nodes.Any(node => node.Spec.Pool is not null)
             ? await api.ListAllAsync(ResourceTypes.NodePools, null, null, cancellationToken)
             : [];
-        var uids = string.Join(' ', nodes.Select(node => node.Metadata.Uid).Order(StringComparer.Ordinal));
-        var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(uids)))[..16];
+        var mark = VerifiedMark.Of(nodes, cluster.Spec.PodNetwork);
         if (request.MarksVerified)
         {
-            var patch = MetadataPatch.Annotation(VerifiedAnnotation, hash);
+            var patch = MetadataPatch.Annotation(VerifiedMark.Annotation, mark);
             await api.MergePatchAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, patch, cancellationToken);
         }
 
@@ -105,7 +99,7 @@ public static class WorkstationRequestHandler
             [.. nodes.Select(node => MemberOf(node, cluster, pools, kubelets.GetValueOrDefault(node.Metadata.Name!)))],
             changes,
             refusals,
-            cluster.Metadata.Annotations?.GetValueOrDefault(VerifiedAnnotation) == hash,
+            VerifiedMark.Covers(cluster.Metadata.Annotations?.GetValueOrDefault(VerifiedMark.Annotation), mark),
             cluster.Spec.PodNetwork is null && KubeNode.HaveNoNetworkPlugin([.. kubelets.Values])
         )
         {

@@ -124,7 +124,8 @@ public sealed class ServiceChecksTests
                 TimeProvider.System
             ),
             new TestManifests(Run),
-            Pods(2)
+            Pods(2),
+            ClusterVerification.DefaultLimit
         );
 
         var problems = (await checks.ExecAsync(Cancel)).Problems;
@@ -155,12 +156,17 @@ public sealed class ServiceChecksTests
         new(
             _kubernetes,
             new TestPodNetworkProber(
-                (_, pod, _, command, output, _) => AnswerAsync(pod, command.Skip(5), output),
+                (_, pod, _, command, output, _) =>
+                {
+                    Assert.Matches("^[27]$", command[4]);
+                    return AnswerAsync(pod, command.Skip(5), output);
+                },
                 Run,
                 TimeProvider.System
             ),
             new TestManifests(Run),
-            Pods(nodes)
+            Pods(nodes),
+            TimeSpan.FromSeconds(7)
         );
 
     private async Task<PodExecResult> AnswerAsync(string pod, IEnumerable<string> targets, Stream output)
