@@ -20,7 +20,8 @@ internal static class ConfigInitCommand
             The first three --hosts get the control plane if they can share a virtual address, or if you give --virtual-ip or
             --endpoint. Otherwise only the first does, and clients use its address. The other hosts are workers; without any,
             the control plane runs workloads. The command changes no host, and overwrites no file.
-            Exit codes: 0 done, 2 the options give no valid configuration, 3 a file exists, 4 a host does not answer.
+            Exit codes: 0 done, 2 the options give no valid configuration, 3 a file exists or a login is refused,
+            4 a host does not answer.
 
             Examples:
               cpctl config init --hosts admin@10.0.0.1 admin@10.0.0.2 admin@10.0.0.3

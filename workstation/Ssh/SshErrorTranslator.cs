@@ -33,6 +33,11 @@ internal static class SshErrorTranslator
                 "the host's key is not known",
                 "Connect once with ssh and check the key's fingerprint, or add --accept-new-host-keys."
             ),
+            _ when Has("Could not resolve hostname") => (
+                ExitCode.Unreachable,
+                "the host can't be reached",
+                "Check its name, and run the same command again. A port belongs in ssh's configuration, or in the file's `port`."
+            ),
             _ when Has("System is booting up") => (ExitCode.Unreachable, Booting, "Wait a minute, and run the same command again."),
             _ when Array.Exists(SudoPrompts, Has) => (
                 ExitCode.Refused,

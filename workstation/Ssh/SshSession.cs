@@ -38,7 +38,7 @@ internal sealed class SshSession : IDisposable
         {
             throw new CpctlException(
                 ExitCode.BadInput,
-                $"{target} is not a host",
+                $"{(target.User is null ? "" : $"{target.User}@")}{target} is not a host",
                 problem,
                 "Use [USER@]ADDRESS, or an alias of ~/.ssh/config."
             );

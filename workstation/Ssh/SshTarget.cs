@@ -12,7 +12,8 @@ public sealed record SshTarget(string Address, string? User = null, int? Port = 
     /// configuration, such as ProxyCommand, and reads a leading dash as an option.
     /// </summary>
     public string? Problem =>
-        !IsPlain(Address, ".-_:") ? "an address has only letters, digits and . - _ : and does not begin with a dash"
+        $"{User}{Address}".Contains(',', StringComparison.Ordinal) ? "commas do not separate hosts: give each by itself"
+        : !IsPlain(Address, ".-_:") ? "an address has only letters, digits and . - _ : and does not begin with a dash"
         : User is not null && !IsPlain(User, ".-_@") ? "a user has only letters, digits and . - _ @ and does not begin with a dash"
         : null;
 

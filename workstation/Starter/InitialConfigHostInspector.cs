@@ -12,7 +12,7 @@ namespace Cpctl.Workstation.Starter;
 public sealed class InitialConfigHostInspector(SshOptions ssh, TimeProvider time, IHostProgress progress)
 {
     /// <param name="addresses">The hosts, as [USER@]ADDRESS.</param>
-    /// <returns>The completed settings, and what the user must know about the control plane's address.</returns>
+    /// <returns>The completed settings, and what the user must know about them.</returns>
     /// <exception cref="CpctlException">A host can't be examined.</exception>
     public async Task<(StarterConfigGenerator Settings, string Note)> ProposeAsync(
         StarterConfigGenerator given,

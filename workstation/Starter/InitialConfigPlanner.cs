@@ -15,7 +15,7 @@ internal static class InitialConfigPlanner
     /// <summary>How many addresses at the end of a subnet are candidates for the virtual address.</summary>
     private const int Candidates = 256;
 
-    /// <returns>The completed settings, and what the user must know about the control plane's address.</returns>
+    /// <returns>The completed settings, and what the user must know about them.</returns>
     public static (StarterConfigGenerator Settings, string Note) For(StarterConfigGenerator given, IReadOnlyList<RemoteHost> hosts)
     {
         var cloud = hosts.Select(host => host.Facts!["cloud"]).FirstOrDefault(name => name is not null);
@@ -35,7 +35,16 @@ internal static class InitialConfigPlanner
             Proposed = proposed,
             Hosts = HostsOf(hosts, controlPlane),
         };
-        return (settings, note);
+        return (settings, string.Join(' ', Remarks(proposed["networking"]!, hosts).Prepend(note)));
+    }
+
+    private static IEnumerable<string> Remarks(JsonNode networking, IReadOnlyList<RemoteHost> hosts)
+    {
+        var (pods, services, standard) = ($"{networking["podSubnet"]}", $"{networking["serviceSubnet"]}", new NetworkingSpec());
+        if (pods != standard.PodSubnet || services != standard.ServiceSubnet)
+            yield return $"The hosts' networks suggest {pods} for pods and {services} for Services; check both before you install.";
+        if (hosts.FirstOrDefault(host => host.IsNode) is { } node)
+            yield return $"{node.Label} is a node already, and this file does not have its cluster's settings.";
     }
 
     /// <returns>How many hosts, from the start of the list, become control-plane nodes, and the virtual IP that they need.</returns>

@@ -100,6 +100,7 @@ public sealed class ConfigInitTests : IDisposable
     [InlineData("--recipient", "age1short", "spec.backup.recipients")]
     [InlineData("--recovery-key", "", "a file name each")]
     [InlineData("--hosts", "one,two", "one,two is not a host")]
+    [InlineData("--hosts", "a@one,a@two", "commas do not separate hosts")]
     [InlineData("--ssh-config", "file", "works only with --hosts")]
     public async Task Init_BadOption_NamesItAndWritesNothing(string option, string value, string expected)
     {

@@ -79,8 +79,9 @@ public sealed class InitialConfigPlannerTests : IDisposable
     [InlineData("fd00::1/64", "", "fd00:10:244::/56", "fd00:10:96::/108")]
     public async Task For_NetworksOfTheHosts_AreAvoided(string links, string facts, string pods, string services)
     {
-        var (file, _) = await ProposeAsync(Nothing, links, facts);
+        var (file, note) = await ProposeAsync(Nothing, links, facts);
 
+        Assert.Equal(services != "10.96.0.0/12", note.Contains($"{pods} for pods and {services}", StringComparison.Ordinal));
         Assert.Equal((pods, services), (file.Spec.Networking.PodSubnet, file.Spec.Networking.ServiceSubnet));
     }
 
