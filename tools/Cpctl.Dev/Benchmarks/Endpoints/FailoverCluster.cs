@@ -49,7 +49,8 @@ internal sealed record FailoverCluster(ClusterSettings Settings, Node Target, IR
             cancellationToken
         );
 
-        await UntilAsync("the worker lists its servers", () => SucceedsAsync(worker, $"test -s {ServersFile}"), cancellationToken);
+        var listsAll = string.Join(" && ", nodes.Select(node => $"grep -qF //{node.Address}: {ServersFile}"));
+        await UntilAsync("the worker lists all servers", () => SucceedsAsync(worker, listsAll), cancellationToken);
         var preferred = new Uri(await worker.ShellAsync($"grep -m1 ^https {ServersFile}", cancellationToken)).Host;
         var target = nodes.Single(node => node.Address == preferred);
         return new FailoverCluster(settings, target, [.. nodes.Except([target])], worker);
