@@ -3,11 +3,7 @@ using System.Net.Sockets;
 
 namespace Cpctl.KubeClient;
 
-/// <summary>
-/// Opens TCP connections for <see cref="SocketsHttpHandler"/>, and uses less CPU than .NET when one fails. The awaitable
-/// <see cref="Socket"/> methods format a stack trace on failure, for which Native AOT first builds a table of all methods. That would take
-/// a quarter of the run time of <c>cpctl status</c> when the API is down.
-/// </summary>
+/// <summary>Opens TCP connections as <see cref="SocketsHttpHandler"/> does by default.</summary>
 internal static class TcpConnector
 {
     /// <summary>Tries every address of the host name.</summary>
@@ -17,19 +13,11 @@ internal static class TcpConnector
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         try
         {
-            using var attempt = new SocketAsyncEventArgs { RemoteEndPoint = server };
-            var ended = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-            attempt.Completed += (_, _) => ended.SetResult();
-            if (socket.ConnectAsync(attempt))
-                await ended.Task.WaitAsync(cancellationToken);
-
-            return attempt.SocketError == SocketError.Success
-                ? new NetworkStream(socket, ownsSocket: true)
-                : throw new SocketException((int)attempt.SocketError);
+            await socket.ConnectAsync(server, cancellationToken);
+            return new NetworkStream(socket, ownsSocket: true);
         }
         catch
         {
-            // Close the socket, which aborts a connection attempt that is still in progress.
             socket.Dispose();
             throw;
         }

@@ -135,7 +135,6 @@ internal sealed class ApiTransport : IDisposable
         new()
         {
             SslOptions = TlsFor(access),
-            ConnectCallback = (context, cancellationToken) => TcpConnector.ConnectAsync(context.DnsEndPoint, cancellationToken),
             ConnectTimeout = options.ConnectTimeout,
             UseCookies = false,
             AllowAutoRedirect = false,
