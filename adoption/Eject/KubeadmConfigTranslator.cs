@@ -184,6 +184,7 @@ internal sealed class KubeadmConfigTranslator(ControlPlaneSpec spec, IReadOnlyLi
             (ComponentNames.Etcd, _) => EtcdSettings.Contains(flag.Key),
             // Keep kubeadm's value for --controllers, which enables the controller that `kubeadm join` needs.
             (_, "controllers") => false,
+            (_, "tls-cert-file" or "tls-private-key-file") => false,
             (_, "authentication-config") => spec.ApiServer is not { Oidc: null, AuthenticationConfiguration: null },
             (_, "encryption-provider-config") => isEncrypted,
             // Drop these flags, because kubeadm's scheduler reads its CAs from the API.

@@ -13,7 +13,7 @@ public sealed class HealthEndpointProbe : IDisposable
 
     public HealthEndpointProbe()
     {
-        // Controller manager and scheduler use self-signed certificates. The probe sends no data and reads only the status code.
+        // The certificates of controller manager and scheduler can't be verified. The probe sends no data and reads only the status code.
         var handler = new SocketsHttpHandler
         {
             UseProxy = false,

@@ -26,7 +26,7 @@ internal sealed class ComponentMetricsProxy : IDisposable
                 PooledConnectionLifetime = TimeSpan.FromMinutes(5),
                 SslOptions = new SslClientAuthenticationOptions
                 {
-                    // The components use self-signed certificates, and no secret is sent to them.
+                    // The components' certificates can't be verified, and no secret is sent to them.
                     RemoteCertificateValidationCallback = (_, _, _, _) => true,
                     LocalCertificateSelectionCallback = (_, _, _, _, _) => tls.Own().TargetCertificate,
                 },

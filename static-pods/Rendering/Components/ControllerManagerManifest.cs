@@ -73,6 +73,8 @@ internal static class ControllerManagerManifest
             flags.Remove("service-account-private-key-file");
 
         FeatureGates.AddTo(flags, spec);
+        if (hasCredentials)
+            ServingCertificateFlags.AddTo(flags, "controller-manager", spec.ControllerManager.ExtraArgs);
         return flags.Override(spec.ControllerManager.ExtraArgs);
     }
 }

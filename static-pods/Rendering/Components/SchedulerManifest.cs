@@ -25,7 +25,7 @@ internal static class SchedulerManifest
                 Component = ComponentNames.Scheduler,
                 Revision = NodePlaceholders.ComponentRevision,
                 Image = Images.Scheduler(spec),
-                Command = [ComponentNames.Scheduler, .. Flags(spec).ToArguments()],
+                Command = [ComponentNames.Scheduler, .. Flags(spec, hasCredentials).ToArguments()],
                 Mounts =
                 [
                     new("config", ConfigDirectory),
@@ -46,7 +46,7 @@ internal static class SchedulerManifest
             }.With(spec.Scheduler)
         );
 
-    private static FlagSet Flags(ControlPlaneSpec spec)
+    private static FlagSet Flags(ControlPlaneSpec spec, bool hasCredentials)
     {
         var flags = new FlagSet(KubernetesVersionTable.FixedFlags(ComponentNames.Scheduler, ReleaseVersion.Parse(spec.Version)))
         {
@@ -58,6 +58,8 @@ internal static class SchedulerManifest
             ["requestheader-client-ca-file"] = NodeFiles.Pki("front-proxy-ca.crt"),
         };
         FeatureGates.AddTo(flags, spec);
+        if (hasCredentials)
+            ServingCertificateFlags.AddTo(flags, "scheduler", spec.Scheduler.ExtraArgs);
         return flags.Override(spec.Scheduler.ExtraArgs);
     }
 }

@@ -61,6 +61,20 @@ public class PodSecurityTests
         Assert.Equal(mounted == "/etc/kubernetes/pki", pod["containers"]![0]!["securityContext"]!["runAsUser"] is null);
     }
 
+    [Theory]
+    [InlineData("v", true)]
+    [InlineData("tls-cipher-suites", false)]
+    [InlineData("cert-dir", false)]
+    public void Render_Scheduler_ServesItsClientCertificateUnlessTheUserSetsUpTls(string flag, bool isServed)
+    {
+        var spec = TestSpecs.Spec();
+        spec.Scheduler.ExtraArgs = new Dictionary<string, string>(StringComparer.Ordinal) { [flag] = "2" };
+
+        var manifest = TestSpecs.Filled(spec).Single(one => one is { Component: ComponentNames.Scheduler, IsManifest: true }).Text;
+
+        Assert.Equal(isServed, manifest.Contains("--tls-cert-file=/etc/kubernetes/pki/scheduler.crt", StringComparison.Ordinal));
+    }
+
     private static string RunsAs(string component) =>
         Users.TryGetValue(component, out var user) ? $$""","runAsNonRoot":true,"runAsUser":{{user}},"runAsGroup":{{user}}""" : "";
 

@@ -40,6 +40,8 @@ spec:
     - --root-ca-file=/etc/kubernetes/pki/ca.crt
     - --service-account-private-key-file=/etc/kubernetes/pki/sa.key
     - --service-cluster-ip-range=10.96.0.0/12,fd00:10:96::/108
+    - --tls-cert-file=/etc/kubernetes/pki/controller-manager.crt
+    - --tls-private-key-file=/etc/kubernetes/pki/controller-manager.key
     - --use-service-account-credentials=true
     resources:
       requests:

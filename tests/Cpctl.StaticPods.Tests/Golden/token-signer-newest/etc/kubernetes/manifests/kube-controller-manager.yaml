@@ -39,6 +39,8 @@ spec:
     - --requestheader-client-ca-file=/etc/kubernetes/pki/front-proxy-ca.crt
     - --root-ca-file=/etc/kubernetes/pki/ca.crt
     - --service-cluster-ip-range=10.96.0.0/12
+    - --tls-cert-file=/etc/kubernetes/pki/controller-manager.crt
+    - --tls-private-key-file=/etc/kubernetes/pki/controller-manager.key
     - --use-service-account-credentials=true
     resources:
       requests:

@@ -28,6 +28,8 @@ spec:
     - --client-ca-file=/etc/kubernetes/pki/ca.crt
     - --config=/var/lib/cpctl/config/kube-scheduler-r1/config.yaml
     - --requestheader-client-ca-file=/etc/kubernetes/pki/front-proxy-ca.crt
+    - --tls-cert-file=/etc/kubernetes/pki/scheduler.crt
+    - --tls-private-key-file=/etc/kubernetes/pki/scheduler.key
     resources:
       requests:
         cpu: 50m
