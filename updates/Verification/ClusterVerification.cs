@@ -87,6 +87,9 @@ public sealed class ClusterVerification(IKubernetesClient api, PodExec exec, Tim
         // Use a dedicated service account. "default" exists only once the controller manager has created it, and a broken controller
         // manager should fail only one check.
         await api.CreateAsync(TestResourceTypes.ServiceAccounts, manifests.ServiceAccount, cancellationToken);
+
+        // Create the Service before its pods: kube-proxy writes the rules of a Service and of its endpoints at least a second apart.
+        var service = api.CreateAsync(TestResourceTypes.Services, manifests.Service, cancellationToken);
         var controlPlane = new ControlPlaneChecks(api, _runner, manifests, ns, images);
         var each = new NodeChecks(api, _runner, manifests, ns, images);
         Task<CheckResult>[] first =
@@ -100,7 +103,7 @@ public sealed class ClusterVerification(IKubernetesClient api, PodExec exec, Tim
         foreach (var check in first)
             yield return await check;
 
-        var services = new ServiceChecks(api, new TestPodNetworkProber(exec, ns, time), manifests, each.Running, limit);
+        var services = new ServiceChecks(api, new TestPodNetworkProber(exec, ns, time), service, each.Running, limit);
         Task<CheckResult>[] inPods =
         [
             _runner.CheckAsync("logs", () => each.LogsAsync(cancellationToken)),

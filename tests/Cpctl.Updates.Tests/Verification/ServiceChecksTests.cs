@@ -22,11 +22,10 @@ public sealed class ServiceChecksTests
 
     private string _resolved = ApiAddress;
 
-    public ServiceChecksTests()
-    {
-        Put("default", "kubernetes", ApiAddress);
-        _kubernetes.OnCreate = created => created["spec"]!["clusterIP"] = "10.96.7.7";
-    }
+    private Task<VerificationObject> _service = Task.FromResult(Service(Run, "verify", "10.96.7.7"));
+    private int _execs;
+
+    public ServiceChecksTests() => Put("default", "kubernetes", ApiAddress);
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -38,7 +37,6 @@ public sealed class ServiceChecksTests
         var verdict = await Checks().ServicesAsync(Cancel);
 
         Assert.Equal(CheckOutcome.Skipped, verdict.Outcome);
-        Assert.Empty(_kubernetes.Writes);
     }
 
     [Fact]
@@ -83,6 +81,34 @@ public sealed class ServiceChecksTests
     }
 
     [Fact]
+    public async Task AllChecks_OneTargetIsSilent_ShareOneExecForEachNodeAndFailAlone()
+    {
+        Put("kube-system", "kube-dns", "10.96.0.10");
+        _silent.Add($"cp2 {NewService}");
+        var checks = Checks();
+
+        var all = await Task.WhenAll(
+            checks.ExecAsync(Cancel),
+            checks.PodNetworkAsync(Cancel),
+            checks.ServicesAsync(Cancel),
+            checks.DnsAsync(Cancel)
+        );
+
+        Assert.Equal([0, 0, 1, 0], all.Select(verdict => verdict.Problems.Count));
+        Assert.Equal(2, _execs);
+    }
+
+    [Fact]
+    public async Task PodNetwork_TheServiceWasNotCreated_Passes()
+    {
+        _service = Task.FromException<VerificationObject>(new KubernetesTransportException("no answer", null));
+        var checks = Checks();
+
+        Assert.Equal(CheckOutcome.Passed, (await checks.PodNetworkAsync(Cancel)).Outcome);
+        await Assert.ThrowsAsync<KubernetesTransportException>(() => checks.ServicesAsync(Cancel));
+    }
+
+    [Fact]
     public async Task Dns_NoService_IsSkipped() => Assert.Equal(CheckOutcome.Skipped, (await Checks().DnsAsync(Cancel)).Outcome);
 
     [Theory]
@@ -123,7 +149,7 @@ public sealed class ServiceChecksTests
                 Run,
                 TimeProvider.System
             ),
-            new TestManifests(Run),
+            _service,
             Pods(2),
             ClusterVerification.DefaultLimit
         );
@@ -159,12 +185,13 @@ public sealed class ServiceChecksTests
                 (_, pod, _, command, output, _) =>
                 {
                     Assert.Matches("^[27]$", command[4]);
+                    Interlocked.Increment(ref _execs);
                     return AnswerAsync(pod, command.Skip(5), output);
                 },
                 Run,
                 TimeProvider.System
             ),
-            new TestManifests(Run),
+            _service,
             Pods(nodes),
             TimeSpan.FromSeconds(7)
         );
@@ -184,9 +211,8 @@ public sealed class ServiceChecksTests
         return new PodExecResult(true, "", "");
     }
 
-    private void Put(string ns, string name, string address) =>
-        _kubernetes.Put(
-            TestResourceTypes.Services,
-            TestResourceTypes.New(TestResourceTypes.Services, ns, name, new JsonObject { ["clusterIP"] = address })
-        );
+    private void Put(string ns, string name, string address) => _kubernetes.Put(TestResourceTypes.Services, Service(ns, name, address));
+
+    private static VerificationObject Service(string ns, string name, string address) =>
+        TestResourceTypes.New(TestResourceTypes.Services, ns, name, new JsonObject { ["clusterIP"] = address });
 }
