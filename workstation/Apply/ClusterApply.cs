@@ -37,6 +37,7 @@ public sealed class ClusterApply(ClusterFile file, SshOptions ssh, TimeProvider 
         return await run.ReportAsync(async () =>
         {
             await run.OpenAsync(cancellationToken);
+            var isNew = run.Fleet.Hosts.All(host => host.Facts is { IsBare: true });
             if (!run.Fleet.Hosts.Any(host => host is { IsNode: true, IsControlPlane: true }))
             {
                 await CreateAsync(run, cancellationToken);
@@ -45,7 +46,9 @@ public sealed class ClusterApply(ClusterFile file, SshOptions ssh, TimeProvider 
             }
 
             run.RegistryCredentials = ReadCredentialsOrNote(run);
-            var request = run.Request(file.Objects, isDryRun: true);
+
+            // A cluster that was just created from the file needs no preview of it.
+            var request = run.Request(isNew ? null : file.Objects, isDryRun: true);
             var (apiHost, found) = await KubectlHost.FindAsync(run.ControlPlaneNodes, request, time, cancellationToken);
             apiHost.Fleet = IsDryRun ? null : run.Fleet;
             var spec = new ClusterSpecApplier(file, run, apiHost, IsDryRun, RolloutLimit, time);

@@ -116,7 +116,12 @@ internal sealed class RemoteHost(HostEntry entry, IHostProgress progress)
     {
         // Read the local time now, to compare it with the host's time, which the script prints first.
         var now = time.GetUtcNow();
-        var survey = HostScripts.Named("survey", Entry.Role == NodeRole.Worker ? ["worker"] : []);
+        var survey = HostScripts.Named(
+            "survey",
+            Entry.Role == NodeRole.Worker ? "worker" : "",
+            Facts?["cpctl-file"] ?? "",
+            Facts?["cpctl"] ?? ""
+        );
         Former = Facts?.Node is { } node ? new NodeNaming(node.Name, node.Ip) : Former;
 
         // Run the script without cpctl's proxy variables, because it reports the host's own.

@@ -1,6 +1,6 @@
 # shellcheck shell=sh
 # Prints what cpctl needs to know of a host, as NAME=VALUE lines. Changes nothing, and needs no cpctl on the host.
-# $1 is "worker" if the file calls the host one.
+# $1 is "worker" if the file calls the host one. $2 and $3 are cpctl-file and cpctl of the last survey, which spare reading cpctl again.
 has() { command -v "$1" >/dev/null; }
 newline='
 '
@@ -33,7 +33,11 @@ has_plugins() { for plugin; do [ -x "/opt/cni/bin/$plugin" ] || return 1; done; 
 if [ -s /etc/ssl/certs/ca-certificates.crt ] || [ -s /etc/pki/tls/certs/ca-bundle.crt ]; then say has-ca-certificates yes; fi
 # openssl uses the processor's SHA instructions, and is five times as fast as Debian's sha256sum.
 checksum() { openssl dgst -sha256 -r <"$1" 2>/dev/null || sha256sum <"$1"; }
-! has cpctl || say cpctl "$(checksum "$(command -v cpctl)" | cut -c1-64)"
+if has cpctl; then
+  file=$(stat -Lc '%d %i %s %z' "$(command -v cpctl)" 2>/dev/null || true)
+  say cpctl-file "$file"
+  if [ -n "$file" ] && [ "$file" = "${2-}" ]; then say cpctl "$3"; else say cpctl "$(checksum "$(command -v cpctl)" | cut -c1-64)"; fi
+fi
 runtime=containerd
 [ ! -e /run/crio/crio.sock ] || runtime=crio
 say runtime $runtime

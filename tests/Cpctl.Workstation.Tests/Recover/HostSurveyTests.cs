@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using Cpctl.Api.Contract;
 using Cpctl.Bootstrap.Reset;
 using Cpctl.NodeLocal;
@@ -140,6 +141,25 @@ public sealed class HostSurveyTests : IDisposable
         Assert.Contains("restart containerd", run.Output, StringComparison.Ordinal);
         Assert.Null((await SurveyAsync())["proxy-drop-in"]);
         Assert.Empty(Directory.GetFiles(Path.GetDirectoryName(dropIn)!));
+    }
+
+    [Fact]
+    public async Task Survey_Again_ReadsCpctlOnlyIfItHasChanged()
+    {
+        var program = Paths.At("bin/cpctl");
+        TemporaryNode.Write(program, "first");
+        File.SetUnixFileMode(program, FileModes.PublicDirectory);
+        var first = await AgainAsync("");
+
+        Assert.Equal("known", (await AgainAsync(first["cpctl-file"]!))["cpctl"]);
+        TemporaryNode.Write(program, "other");
+        Assert.Equal(Convert.ToHexStringLower(SHA256.HashData("other"u8)), (await AgainAsync(first["cpctl-file"]!))["cpctl"]);
+
+        async Task<HostSurveyResult> AgainAsync(string file)
+        {
+            var run = await RunAsync($"PATH={Paths.At("bin")}:$PATH\n{HostScripts.Named("survey", "", file, "known").ToSubshell()}");
+            return HostSurveyResult.Parse(run.Output, DateTimeOffset.UnixEpoch);
+        }
     }
 
     private Task<ProgramRunResult> RunAsync(string script)
