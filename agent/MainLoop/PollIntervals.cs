@@ -12,8 +12,11 @@ internal static class PollIntervals
     /// <summary>While there is nothing to do.</summary>
     public static readonly TimeSpan Idle = TimeSpan.FromSeconds(5);
 
-    /// <summary>While the node joins. A change of etcd's members wakes the loop earlier.</summary>
+    /// <summary>While a joining node's components start.</summary>
     private static readonly TimeSpan Joining = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>While a joining node waits to become an etcd voter. A change of etcd's members wakes the loop earlier.</summary>
+    private static readonly TimeSpan JoiningEtcd = TimeSpan.FromSeconds(2);
 
     /// <summary>While a node is degraded, lacks images or capacity for its pods, or waits for its old API server to drain.</summary>
     private static readonly TimeSpan Degraded = TimeSpan.FromSeconds(1);
@@ -26,7 +29,8 @@ internal static class PollIntervals
         {
             StepOutcome.Idle => isHeldBack ? Degraded : Idle,
             StepOutcome.Waiting when drains || node.IsCommitted || node.MissingImages.Count > 0 || node.Room is not null => Degraded,
-            StepOutcome.Waiting => node is { LastGood: null, HasBootstrapData: false } ? Joining : Busy,
+            StepOutcome.Waiting when node is not { LastGood: null, HasBootstrapData: false } => Busy,
+            StepOutcome.Waiting => node.Etcd.State is EtcdMemberListState.NotListed or EtcdMemberListState.Learner ? JoiningEtcd : Joining,
             _ => TimeSpan.Zero,
         };
     }

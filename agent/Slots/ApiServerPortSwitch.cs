@@ -23,6 +23,9 @@ public sealed class ApiServerPortSwitch : IApiServerPortSwitch
     /// </summary>
     private static readonly TimeSpan Remembered = TimeSpan.FromSeconds(10);
 
+    /// <summary>The same for the absence of a redirect. It is shorter, because an installer may be about to add one.</summary>
+    private static readonly TimeSpan AbsenceRemembered = TimeSpan.FromSeconds(3);
+
     private readonly NftCli _nft;
     private readonly Func<KubernetesServiceRoute?> _service;
     private readonly TimeProvider _time;
@@ -39,7 +42,9 @@ public sealed class ApiServerPortSwitch : IApiServerPortSwitch
     public static int Other(int slot) => slot == First ? Second : First;
 
     public async Task<int?> CurrentAsync(CancellationToken cancellationToken) =>
-        _last is { } last && _time.GetElapsedTime(last.At) < Remembered ? last.Slot : await ReadSlotAsync(cancellationToken);
+        _last is { } last && _time.GetElapsedTime(last.At) < (last.Slot is null ? AbsenceRemembered : Remembered)
+            ? last.Slot
+            : await ReadSlotAsync(cancellationToken);
 
     public async Task<bool> RedirectAsync(int slot, CancellationToken cancellationToken)
     {
@@ -163,7 +168,7 @@ public sealed class ApiServerPortSwitch : IApiServerPortSwitch
     {
         var listing = await _nft.ListAsync(NftScript.Table, cancellationToken);
         var slot = listing is null ? null : NftScript.ReadSlot(listing, ComponentPorts.ApiServer);
-        _last = slot is { } seen ? new CachedPortRedirect(seen, _time.GetTimestamp()) : null;
+        _last = new CachedPortRedirect(slot, _time.GetTimestamp());
         return slot;
     }
 
@@ -179,5 +184,5 @@ public sealed class ApiServerPortSwitch : IApiServerPortSwitch
         _last = null;
     }
 
-    private sealed record CachedPortRedirect(int Slot, long At);
+    private sealed record CachedPortRedirect(int? Slot, long At);
 }

@@ -27,6 +27,7 @@ public sealed class VirtualIPEligibility(
     private DebouncedReadiness _readiness;
     private Task<bool>? _probe;
     private long _probeStart;
+    private bool _isClosed;
 
     /// <summary>
     /// Returns whether the node may hold the virtual IP. Probes run in the background, so that a slow API server can't delay its renewal.
@@ -50,9 +51,16 @@ public sealed class VirtualIPEligibility(
         if (isDraining())
             return await isListening(cancellationToken);
 
+        // While the port is closed, as during a join, one refused connection is enough.
+        if (_isClosed && !await isListening(cancellationToken))
+            return false;
+
+        _isClosed = false;
         if (await isReady(IPAddress.Loopback.ToString(), cancellationToken))
             return true;
-        if (!await isListening(cancellationToken))
+
+        _isClosed = !await isListening(cancellationToken);
+        if (_isClosed)
             return false;
 
         await foreach (var other in Task.WhenEach(others().Select(address => isReady(address, cancellationToken))))

@@ -99,6 +99,7 @@ public sealed class MembershipController : IController
             {
                 MembershipReconcileResult.Changed => TimeSpan.Zero,
                 MembershipReconcileResult.Pending => _options.Busy,
+                MembershipReconcileResult.LearnerDelayed => new[] { round.LearnerDelay, _options.Busy }.Max(),
                 _ => _options.Idle,
             };
         }

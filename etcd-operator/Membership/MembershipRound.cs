@@ -39,6 +39,9 @@ internal sealed class MembershipRound(
     private readonly GateClient _gate = new(new EtcdGateStore(pool), time);
     private long? _promotedAt;
 
+    /// <summary>How long the next learner still has to wait; not positive if it need not.</summary>
+    internal TimeSpan LearnerDelay => _promotedAt is { } promoted ? AfterPromotion - time.GetElapsedTime(promoted) : TimeSpan.Zero;
+
     internal async Task<MembershipReconcileResult> RunAsync(
         ControlPlane? controlPlane,
         IReadOnlyList<ControlPlaneNode> nodes,
@@ -84,11 +87,11 @@ internal sealed class MembershipRound(
         view = view with { SetByHand = ManualEtcdChangesRule.Of(view, requests, await _downgrade.ObserveAsync(view, cancellationToken)) };
         var clock = _history.Observe(view, requests);
         var step = MembershipPlanner.Next(view, requests, clock, limits);
-        if (step is MembershipStep.AddLearner && _promotedAt is { } promoted)
+        if (step is MembershipStep.AddLearner && _promotedAt is not null)
         {
             await _reporter.StatusAsync(view, step, controlPlane, nodes, cancellationToken);
-            if (time.GetElapsedTime(promoted) < AfterPromotion)
-                return MembershipReconcileResult.Pending;
+            if (LearnerDelay > TimeSpan.Zero)
+                return MembershipReconcileResult.LearnerDelayed;
             _promotedAt = null;
         }
 
@@ -205,6 +208,9 @@ internal enum MembershipReconcileResult
 
     /// <summary>An etcd membership change has to wait, so the next round runs soon.</summary>
     Pending,
+
+    /// <summary>etcd would refuse the next learner, so the next round runs after <see cref="MembershipRound.LearnerDelay"/>.</summary>
+    LearnerDelayed,
 
     /// <summary>An etcd membership change was made, so the next round runs at once.</summary>
     Changed,

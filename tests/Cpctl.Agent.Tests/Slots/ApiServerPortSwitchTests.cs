@@ -115,8 +115,10 @@ public sealed class ApiServerPortSwitchTests
         time.Advance(TimeSpan.FromSeconds(10));
         Assert.Null(await slots.CurrentAsync(cancellationToken));
 
-        // None is what an agent puts right at once.
+        // A missing redirect is remembered for a shorter time.
         await File.WriteAllTextAsync(rules, Listing, cancellationToken);
+        Assert.Null(await slots.CurrentAsync(cancellationToken));
+        time.Advance(TimeSpan.FromSeconds(3));
         Assert.Equal(6444, await slots.CurrentAsync(cancellationToken));
     }
 
