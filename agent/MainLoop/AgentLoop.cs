@@ -39,6 +39,7 @@ internal sealed class AgentLoop(
     private readonly RegistrySettingsUpdater _registries = new(statusReporter.NodeName, parts, api, time, logger);
     private readonly ConditionWaitTimer _clock = new(time);
     private readonly CertificateCheckScheduler _certificates = new(time);
+    private readonly long _started = time.GetTimestamp();
     private int _failures;
     private ApplyStep? _step;
 
@@ -124,7 +125,13 @@ internal sealed class AgentLoop(
             cancellationToken
         );
         var now = time.GetUtcNow();
-        node = node with { ObservedAt = now, IsPullBackingOff = node.ImageProblem?.RetryAt > now, FailingStep = _clock.FailingStep };
+        node = node with
+        {
+            ObservedAt = now,
+            AgentUptime = time.GetElapsedTime(_started),
+            IsPullBackingOff = node.ImageProblem?.RetryAt > now,
+            FailingStep = _clock.FailingStep,
+        };
         Remember(node);
         if (IsRemoved(node) || IsDemoted(node))
         {

@@ -117,7 +117,8 @@ internal sealed class NodeObserver(
     {
         // Don't query etcd before its first manifest is written: the temporary etcd blocks until it has a leader, delaying the pod.
         var isPodDue =
-            EtcdSteps.LacksFirstPod(node)
+            node.IsFirstInstall
+            && EtcdSteps.LacksFirstPod(node)
             && !File.Exists(parts.Paths.MembershipFile)
             && !new DataDirectoryValidator(parts.Paths.EtcdDataDirectory).HasLog;
         var quota = EtcdFlags.QuotaIn(node.Target.Pod(ComponentNames.Etcd)?.Manifest ?? "");
@@ -137,11 +138,10 @@ internal sealed class NodeObserver(
         // the node's permanent member, or the start of a new node's other components.
         var isEarly = node.IsFirstInstall && (hints.Published is null || !File.Exists(parts.Paths.MembershipFile));
         var mayStart = node is { LastGood: null, IsPrepared: true, MissingImages.Count: 0 };
-        if (isEarly || (mayStart && ComponentStartSteps.Next(node with { Etcd = await member }) is not null))
-            return new Dictionary<string, PodHealth>(StringComparer.Ordinal);
-
+        var skipsProbes = isEarly || (mayStart && ComponentStartSteps.Next(node with { Etcd = await member }) is not null);
         var asked = node
             .Target.Pods.Where(pod => pod.Component != ComponentNames.Etcd && node.RunOf(pod) is not null)
+            .Where(pod => !skipsProbes || pod.Component == ComponentNames.Agent)
             .Select(async pod =>
             {
                 // Smoke-test only a new API server. The one behind port 6443 has already passed, unless the installer put it there.

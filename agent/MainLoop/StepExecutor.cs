@@ -1,5 +1,6 @@
 using Cpctl.Agent.Planning;
 using Cpctl.Agent.State;
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Cri;
 using Cpctl.NodeLocal.Images;
@@ -208,6 +209,10 @@ internal sealed class StepExecutor(
             AtomicFile.Write(parts.Paths.At(file.Path), file.Text, FileModes.Secret);
             FileOwnerSetter.Give(parts.Paths.At(file.Path), pod.User);
         }
+
+        // etcd's pod mounts this directory, and may start before membership.json is written.
+        if (pod.Component == ComponentNames.Etcd)
+            DirectoryCreator.Ensure(Path.GetDirectoryName(parts.Paths.MembershipFile)!);
 
         parts.Manifests.Write(pod);
     }

@@ -10,6 +10,9 @@ namespace Cpctl.Agent.Planning;
 /// </summary>
 internal static class EtcdSteps
 {
+    /// <summary>How long a joining node keeps an etcd pod without a member. Its launcher would exit after five minutes.</summary>
+    private static readonly TimeSpan EarlyPodLimit = TimeSpan.FromMinutes(2);
+
     public static ApplyStep? Next(NodeObservation node) =>
         node.Target.Pod(ComponentNames.Etcd) is { } pod
             ? Early(node, pod)
@@ -30,17 +33,31 @@ internal static class EtcdSteps
         );
 
     /// <summary>
-    /// Writes etcd's manifest early in a first install. The container starts at once and its launcher waits for membership.json, so that
-    /// the member catches up while the API server starts.
+    /// Writes etcd's manifest before a new node has a member. The container starts at once and its launcher waits for membership.json, so
+    /// that the member starts as soon as it is added. etcd admits only one learner, so other joining nodes wait for that.
     /// </summary>
-    private static ApplyStep.WriteManifest? Early(NodeObservation node, DesiredStaticPod pod) =>
-        LacksFirstPod(node) && node.Etcd is { HasIdentity: false, HasData: false } ? new ApplyStep.WriteManifest(pod) : null;
+    private static ApplyStep? Early(NodeObservation node, DesiredStaticPod pod)
+    {
+        if (!node.IsFirstInstall && node.AgentUptime >= EarlyPodLimit)
+            return node.Etcd.State == EtcdMemberListState.Invited ? null : RemoveEarlyPod(node);
 
-    /// <summary>Whether a first install has yet to start this node's permanent etcd pod.</summary>
+        var isDue = node.IsFirstInstall || node.Etcd.State == EtcdMemberListState.NotListed;
+        return isDue && LacksFirstPod(node) && node.Etcd is { HasIdentity: false, HasData: false }
+            ? new ApplyStep.WriteManifest(pod)
+            : null;
+    }
+
+    /// <summary>Removes the etcd pod that waits for a new node's member; null if there is none.</summary>
+    public static ApplyStep? RemoveEarlyPod(NodeObservation node) =>
+        node is { LastGood: null, Etcd: { HasIdentity: false, HasData: false } }
+        && node.Target.Pod(ComponentNames.Etcd) is { } pod
+        && node.IsWritten(pod)
+            ? new ApplyStep.RemoveManifest(pod.PodName)
+            : null;
+
+    /// <summary>Whether a new node has yet to start its permanent etcd pod.</summary>
     public static bool LacksFirstPod(NodeObservation node) =>
-        node is { LastGood: null, IsFirstInstall: true }
-        && !node.ManifestsOf(ComponentNames.Etcd).Any()
-        && !node.HasLiveRunOf(ComponentNames.Etcd);
+        node.LastGood is null && !node.ManifestsOf(ComponentNames.Etcd).Any() && !node.HasLiveRunOf(ComponentNames.Etcd);
 
     private static ApplyStep? Membership(NodeObservation node) => node.Etcd.HasIdentity ? WithIdentity(node) : WithoutIdentity(node);
 

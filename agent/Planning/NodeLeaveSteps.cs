@@ -14,7 +14,7 @@ internal static class NodeLeaveSteps
         node.Etcd.State switch
         {
             EtcdMemberListState.NotListed => Stopping(node),
-            EtcdMemberListState.Unknown when !node.Etcd.HasIdentity => new ApplyStep.Left(),
+            EtcdMemberListState.Unknown when !node.Etcd.HasIdentity => EtcdSteps.RemoveEarlyPod(node) ?? new ApplyStep.Left(),
             EtcdMemberListState.Unknown => WaitTimerKeys.ForOthers("no quorum of etcd answers", ComponentNames.Etcd),
             _ => StoppingApiServer(node)
                 ?? WaitTimerKeys.ForOthers("the operator has not removed this node's etcd member yet", ComponentNames.Etcd),

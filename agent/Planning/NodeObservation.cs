@@ -56,6 +56,9 @@ internal sealed record NodeObservation
     /// <summary>Whether it is too early to retry the failed image pull.</summary>
     public bool IsPullBackingOff { get; init; }
 
+    /// <summary>How long this agent has managed the node.</summary>
+    public TimeSpan AgentUptime { get; init; }
+
     /// <summary>The kubelet's files on disk are not the target revision's.</summary>
     public bool KubeletFilesDiffer { get; init; }
 

@@ -129,14 +129,14 @@ public static class EtcdLauncher
 
     /// <summary>
     /// Waits a limited time for membership.json, in which the agent names the etcd member to start as. The file may come late, because a
-    /// cluster's first node starts its etcd container before that member has been added to the cluster.
+    /// new node starts its etcd container before that member has been added to the cluster.
     /// </summary>
     private static async Task WaitForIdentityAsync(EtcdLaunchOptions options, TextWriter log, TimeProvider time)
     {
         log.WriteLine($"cpctl etcd-launch: waiting up to {options.WaitTimeout.TotalSeconds:0} s for {options.IdentityFile}");
         var start = time.GetTimestamp();
         while (!File.Exists(options.IdentityFile) && time.GetElapsedTime(start) < options.WaitTimeout)
-            await Task.Delay(PreviousEtcdWaiter.Poll, time);
+            await Task.Delay(TimeSpan.FromMilliseconds(50), time);
     }
 
     private static int Fail(TextWriter log, LaunchExitCode exit, string message)

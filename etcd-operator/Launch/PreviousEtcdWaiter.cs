@@ -13,7 +13,7 @@ internal sealed class PreviousEtcdWaiter(TimeProvider time, TextWriter log)
     /// The interval between checks whether the previous etcd has stopped. It is short because the node has no etcd meanwhile. One check
     /// costs 30 µs.
     /// </summary>
-    internal static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(10);
+    private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(10);
 
     private static readonly TimeSpan LogEvery = TimeSpan.FromSeconds(10);
 

@@ -93,5 +93,15 @@ public sealed class FirstRevisionSimulationTests : IDisposable
         Assert.Empty(_node.Node.Violations);
     }
 
+    [Fact]
+    public async Task FirstRevision_AfterJoin_EtcdsPodCanMountTheDirectoryOfItsIdentity()
+    {
+        _node.AfterJoin();
+
+        await _node.UntilAsync(() => _node.Node.Running("etcd-r1") is not null);
+
+        Assert.True(Directory.Exists(Path.GetDirectoryName(_node.Node.Paths.MembershipFile)));
+    }
+
     public void Dispose() => _node.Dispose();
 }

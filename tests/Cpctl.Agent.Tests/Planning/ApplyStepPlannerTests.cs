@@ -217,8 +217,9 @@ public sealed class ApplyStepPlannerTests
     [Theory]
     [InlineData(true, false, true)]
     [InlineData(true, true, false)]
-    [InlineData(false, false, false)]
-    public void Next_NoMemberYet_OnlyAFirstInstallWithoutDataStartsEtcdEarly(bool isFirstInstall, bool hasData, bool starts)
+    [InlineData(false, false, true)]
+    [InlineData(false, true, false)]
+    public void Next_NoMemberYet_OnlyANodeWithoutDataStartsEtcdEarly(bool isFirstInstall, bool hasData, bool starts)
     {
         var settled = Observations.Settled;
         var node = settled with

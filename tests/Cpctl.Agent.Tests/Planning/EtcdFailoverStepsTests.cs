@@ -71,6 +71,22 @@ public sealed class EtcdFailoverStepsTests
         Assert.Equal(ComponentNames.ApiServer, Assert.IsType<ApplyStep.WriteManifest>(ApplyStepPlanner.Next(promoted)).Pod.Component);
     }
 
+    [Fact]
+    public void Next_JoiningNodeHasNoMember_KeepsItsEtcdPodReadyForTwoMinutes()
+    {
+        var unlisted = new ObservedEtcdMember { State = EtcdMemberListState.NotListed };
+        var bare = Joining(ComponentNames.Agent) with { Etcd = unlisted };
+        var waiting = Joining(ComponentNames.Agent, ComponentNames.Etcd) with { Etcd = unlisted };
+        var (pod, late) = (bare.Target.Pod(ComponentNames.Etcd)!, TimeSpan.FromMinutes(2));
+        var removal = new ApplyStep.RemoveManifest(pod.PodName);
+
+        Assert.Equal(new ApplyStep.WriteManifest(pod), ApplyStepPlanner.Next(bare));
+        Assert.IsType<ApplyStep.Wait>(ApplyStepPlanner.Next(waiting));
+        Assert.Equal(removal, ApplyStepPlanner.Next(waiting with { AgentUptime = late }));
+        Assert.Equal(removal, ApplyStepPlanner.Next(waiting with { IsLeaving = true, Etcd = new() }));
+        Assert.IsType<ApplyStep.Wait>(ApplyStepPlanner.Next(bare with { AgentUptime = late }));
+    }
+
     /// <summary>They would end again and again, because port 6443 leads nowhere yet.</summary>
     [Theory]
     [InlineData(nameof(EtcdMemberListState.Learner), nameof(EtcdFailoverState.Left))]
