@@ -11,7 +11,7 @@ namespace Cpctl.StaticPods.Rollouts;
 /// Tracks the canary nodes of a change, so that a failure is remembered even after its node is gone. A node is recorded as a
 /// <see cref="CanaryNodeRecord"/> before it gets the change, because the change may take the operator down. If the node leaves the rollout
 /// after it has failed or stopped answering, the change stays stopped until it is corrected or retried. A node that leaves healthy stops
-/// nothing.
+/// nothing, unless <see cref="NeedsResult"/>.
 /// </summary>
 /// <param name="Change">The rollout's name.</param>
 /// <param name="Id">The id of the wanted settings; null for none.</param>
@@ -36,6 +36,9 @@ public sealed record CanaryTracker(
 
     /// <summary>Whether the change counts as failed if the given node goes offline. A failure that a node reports always counts.</summary>
     public Func<ControlPlaneNode, bool> IsWatched { get; init; } = _ => false;
+
+    /// <summary>Whether a canary that leaves during its trial stops the change. It ends the trial, and never reports a failure.</summary>
+    public bool NeedsResult { get; init; }
 
     /// <summary>Whether the change is retried when a failed canary node returns to the cluster or pool that it had left.</summary>
     public bool RetriesOnReturn { get; init; }
@@ -141,7 +144,7 @@ public sealed record CanaryTracker(
     /// </summary>
     private string? ProblemOf(CanaryNodeRecord canary) =>
         canary.Problem is null or Unheard && All.FirstOrDefault(node => Is(canary, node)) is { } present
-            ? Trouble(canary, present)
+            ? Trouble(canary, present) ?? (NeedsResult ? "it had not finished trying the change" : null)
             : canary.Problem;
 
     private string? Trouble(CanaryNodeRecord canary, ControlPlaneNode node) =>

@@ -28,6 +28,7 @@ internal static class RevisionCanaryFactory
         {
             Members = [.. staying.Where(node => !node.IsNew).Select(Member)],
             IsWatched = _ => !isProved,
+            NeedsResult = state.Nodes.All(node => node.LastGood != latest),
         };
 
         bool IsOfLatest(CanaryNodeRecord canary) =>
