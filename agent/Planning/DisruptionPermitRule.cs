@@ -8,7 +8,7 @@ namespace Cpctl.Agent.Planning;
 
 /// <summary>
 /// Decides when the agent must confirm its grant, the cluster-wide permission for one control-plane node to be down. No grant is needed for
-/// a node's first revision, a rollback, a shutdown or the node's own repairs. Pure.
+/// a node's first revision, a shutdown or the node's own repairs. Pure.
 /// </summary>
 internal static class DisruptionPermitRule
 {
@@ -42,10 +42,10 @@ internal static class DisruptionPermitRule
             return new(DisruptionKinds.QuotaChange, ComponentNames.Etcd, StopsEtcd: true);
         if (!node.IsCommitted)
             return leadsToStop ? Rollout(node.Target.Number, stopsEtcd: true) : null;
+        if (leadsToStop && node.IsFallenBack)
+            return Rollout(node.Target.Number, stopsEtcd: true) with { IsFallback = true };
 
-        return
-            restart?.Next is { } component
-            && (step is ApplyStep.Restart || (leadsToStop && component == ComponentNames.Etcd && !node.IsFallenBack))
+        return restart?.Next is { } component && (step is ApplyStep.Restart || (leadsToStop && component == ComponentNames.Etcd))
             ? new(DisruptionKinds.Restart, restart.Id, component == ComponentNames.Etcd)
             : null;
     }
@@ -67,4 +67,8 @@ internal static class DisruptionPermitRule
 /// <param name="Operation">One of <see cref="DisruptionKinds"/>.</param>
 /// <param name="Id">The id of the revision, request or machine configuration that the operation applies.</param>
 /// <param name="StopsEtcd">Whether the next step may stop the node's etcd member.</param>
-internal sealed record RequiredDisruptionPermit(string Operation, string Id, bool StopsEtcd);
+internal sealed record RequiredDisruptionPermit(string Operation, string Id, bool StopsEtcd)
+{
+    /// <summary>A fallback waits only for other work. The failed revision may be the reason why etcd can't store the grant.</summary>
+    public bool IsFallback { get; init; }
+}
