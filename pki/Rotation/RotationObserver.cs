@@ -31,10 +31,13 @@ internal sealed class RotationObserver(IKubernetesClient client, Func<long, Clus
         var joining = SignersSecretStore
             .VerifiedBoxes(secret, context.Signers)
             .Keys.Where(box => !known.Contains(box))
-            .Select(box => new ControlPlaneNode { Metadata = new ObjectMeta { Name = box } });
+            .Select(box => new ControlPlaneNode { Metadata = new ObjectMeta { Name = box } })
+            .Select(node => rotated.TrustOf(node, context.KeyRing, keysOf))
+            .Select(one => one with { Name = $"{one.Name} (if it is gone, run `cpctl node remove {one.Name}`)" });
         return
         [
-            .. nodes.Concat(joining).Select(node => rotated.TrustOf(node, context.KeyRing, keysOf)),
+            .. nodes.Select(node => rotated.TrustOf(node, context.KeyRing, keysOf)),
+            .. joining,
             .. await hooks.OthersAsync(context, cancellationToken),
         ];
     }

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
@@ -5,6 +6,7 @@ using Cpctl.Api.Contract.Text;
 using Cpctl.Cluster.Drains;
 using Cpctl.KubeClient;
 using Cpctl.KubeClient.Resilience;
+using Cpctl.Pki.Joining;
 
 namespace Cpctl.Cluster.Nodes.Requests;
 
@@ -37,6 +39,10 @@ public sealed class NodeRemovalRequester(IKubernetesClient api, TimeProvider tim
                 ? await SayAsync($"{name} has left the cluster; the keys that it held are being rotated")
                 : await eviction.FollowAsync(name, cancellationToken);
         }
+        var isUnlisted = nodes.All(other => other.Metadata.Name != name) && members.All(member => member.Name != name);
+        if (isUnlisted && !evict && await RemoveKeysAsync(name, dryRun, cancellationToken))
+            return await SayAsync($"{name} has left already; its copy of the cluster's keys {(dryRun ? "would be" : "is")} deleted");
+
         var node = NodeCommandValidator.ToRemove(name, nodes, members);
         var isWorker = node.Spec.Role == NodeRoles.Worker;
 
@@ -98,6 +104,27 @@ public sealed class NodeRemovalRequester(IKubernetesClient api, TimeProvider tim
         await UntilGoneAsync(old, isWorker: false, cancellationToken);
         return ExitCode.Done;
     }
+
+    /// <summary>A broken-off join or a deleted ControlPlaneNode leaves the node's copy of the keys, for which rotations wait.</summary>
+    /// <returns>False if there is none, or the user may not read Secrets.</returns>
+    private Task<bool> RemoveKeysAsync(string name, bool dryRun, CancellationToken cancellationToken) =>
+        ApiErrorTranslator.ExplainAsync(async () =>
+        {
+            var keys = new SignersSecretStore(api);
+            try
+            {
+                if (await keys.RecipientAsync(name, cancellationToken) is null)
+                    return false;
+            }
+            catch (KubernetesApiException e) when (e.Status == HttpStatusCode.Forbidden)
+            {
+                return false;
+            }
+
+            if (!dryRun)
+                await keys.RemoveAsync(name, own: null, cancellationToken);
+            return true;
+        });
 
     private static bool IsAlive(string name, IEnumerable<EtcdMemberStatus> members) =>
         members.Any(member => member.Name == name && member.Healthy);

@@ -198,7 +198,10 @@ internal sealed class Settling(Truth truth, Faults faults, Administrator adminis
             && Truth.LastGoodRevision(one.Machine) is null
             && !Truth.HasAgent(one.Machine)
         );
-        if (halfJoined.Machine is { } machine)
+        var gone = truth.World.Machines.Find(one =>
+            Status.Rotation?.Waiting?.Contains($"node remove {one}`", StringComparison.Ordinal) == true
+        );
+        if ((halfJoined.Machine ?? gone) is { } machine)
             return () => administrator.RemoveAsync(machine);
 
         var reasons = Complaints.Select(one => one.Reason).ToList();
