@@ -61,7 +61,7 @@ internal sealed class NodeDemoter(
         await parts.Slots.RemoveAsync(cancellationToken);
 
         var worker = (NodeIdentity.TryLoad(paths) ?? node) with { Role = NodeRole.Worker };
-        var spec = EffectiveSpec.Proven(cluster).WithEndpointInUse().Spec;
+        var spec = WorkerSettings.First(EffectiveSpec.Proven(cluster).WithEndpointInUse());
         var image = cluster.Status?.CpctlImage ?? spec.Images.Cpctl ?? observed.Target.Pod(ComponentNames.Agent)!.Images[0];
         var facts = new ClusterRenderInputs(worker.ClusterId, worker.Endpoint, image);
         var content = RevisionRenderer.RenderWorker(spec, facts, PoolKubelet.Read(own.Spec.PoolKubelet));

@@ -238,7 +238,7 @@ internal sealed class WorkerAgentClusterClient : IAgentApi
             Keys = controlPlane.Status?.Keys,
             Capabilities = _renderedFor,
         };
-        var spec = controlPlane.WithEndpointInUse().Spec;
+        var spec = WorkerSettings.First(controlPlane.WithEndpointInUse());
         var settings = GivesTurns(controlPlane) ? OwnSettings(spec, last) : null;
         var content = RevisionRenderer.RenderWorker(
             settings is null ? spec : WorkerSettings.Over(spec, settings)!,

@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
+using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Rollouts;
 
 namespace Cpctl.Cluster.Status;
@@ -48,6 +49,7 @@ internal static class ControlPlaneStatusBuilder
             // The generation counts as observed only once the newest revision matches the spec.
             ObservedGeneration = inputs.RevisionMismatch is null ? generation : previous?.ObservedGeneration,
             ProvenGeneration = isProven ? generation : previous?.ProvenGeneration,
+            ProvenKubelet = isProven ? PoolKubelet.Write(inputs.ControlPlane.Spec.Kubelet) ?? "{}" : previous?.ProvenKubelet,
             LatestRevision = inputs.Latest,
             Rollouts = rollouts,
             Version = Version(inputs) ?? previous?.Version,

@@ -80,6 +80,7 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
                         "status.notices",
                         "status.observedGeneration",
                         "status.provenGeneration",
+                        "status.provenKubelet",
                         "status.renewedAt",
                         "status.renewedBy",
                         "status.latestRevision",

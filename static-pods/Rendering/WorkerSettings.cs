@@ -57,6 +57,17 @@ public static class WorkerSettings
             : null;
 
     /// <summary>
+    /// The spec for a worker that has no settings yet. It has none to fall back to, so it gets the kubelet settings that last worked.
+    /// </summary>
+    public static ControlPlaneSpec First(ControlPlane cluster) =>
+        cluster.Status?.ProvenGeneration < cluster.Metadata.Generation && PoolKubelet.Read(cluster.Status.ProvenKubelet) is { } proven
+            ? cluster.Spec with
+            {
+                Kubelet = proven.Settings,
+            }
+            : cluster.Spec;
+
+    /// <summary>
     /// Extracts the serialized settings from which a worker's files were rendered. Null if the files are not a worker's, or were rendered
     /// by an earlier cpctl release.
     /// </summary>

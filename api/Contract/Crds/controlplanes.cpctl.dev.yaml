@@ -1710,6 +1710,9 @@ spec:
                 description: >-
                   Newest generation of the object whose revision a control-plane node has verified and none has
                   given up. No worker gets the settings of a newer one.
+              provenKubelet:
+                type: string
+                description: spec.kubelet of provenGeneration, as JSON. A node that becomes a worker starts with it.
               rollouts:
                 type: array
                 description: Progress of the changes that are no part of a revision.

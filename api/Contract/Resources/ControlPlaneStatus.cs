@@ -16,6 +16,9 @@ public sealed record ControlPlaneStatus
     /// </summary>
     public long? ProvenGeneration { get; set; }
 
+    /// <summary>spec.kubelet of <see cref="ProvenGeneration"/>, as JSON.</summary>
+    public string? ProvenKubelet { get; set; }
+
     /// <summary>The operator's heartbeat: when it last wrote this status, by its clock. It writes even if nothing has changed.</summary>
     public DateTimeOffset? RenewedAt { get; set; }
 

@@ -145,7 +145,7 @@ internal sealed class KubeletPhase(JoinContext joining, PhaseJournal journal) : 
     {
         var facts = new ClusterRenderInputs(joining.Identity.ClusterId, joining.Identity.Endpoint, cpctlImage);
         var pool = PoolKubelet.Read(joining.Input.PoolKubelet);
-        return Revision.After(null, RevisionRenderer.RenderWorker(joining.ControlPlane.Spec, facts, pool));
+        return Revision.After(null, RevisionRenderer.RenderWorker(WorkerSettings.First(joining.ControlPlane), facts, pool));
     }
 
     private async Task<Revision> RevisionAsync(IPhaseProgress progress, CancellationToken cancellationToken)
