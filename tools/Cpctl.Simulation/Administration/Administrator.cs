@@ -105,6 +105,8 @@ internal sealed class Administrator(World world)
 
     public Task<string> RestartEtcdAsync(Machine node) => CpctlAsync(node, "node", "restart", node.Name, "etcd", "--no-wait");
 
+    public Task<string> TryDefragmentAsync(Machine node) => CpctlAsync(node, "etcd", "defrag", node.Name);
+
     /// <summary>Moves a node into the pool that <see cref="UpdateSystemsAsync"/> updates.</summary>
     public Task<string> AssignPoolAsync(Machine node) => CpctlAsync(node, "node", "pool", node.Name, Installer.WorkerPool);
 

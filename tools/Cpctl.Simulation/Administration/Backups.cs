@@ -52,14 +52,15 @@ internal sealed class Backups(World world)
         return outcome.Describe($"restores on {node}");
     }
 
-    /// <summary>Ends a restore that the faults have left unfinished, unless its node is dead or broken.</summary>
+    /// <summary>Ends a restore that the faults have left unfinished, which may fail only on a dead or broken node.</summary>
     public async Task FinishAsync()
     {
-        if (_restore is not { Node: { IsOn: true, Broken.Count: 0 } node })
+        if (_restore is not { Node: { IsOn: true } node })
             return;
 
-        if (await RepeatAsync(minutes: 5, () => ContinueAsync(prefersAbort: true)) is { IsDone: false } failure && IsRestoring(node))
-            world.Violate("endless restore", failure.Describe($"restoring on {node}"));
+        var outcome = await RepeatAsync(minutes: 5, () => ContinueAsync(prefersAbort: true));
+        if (!outcome.IsDone && IsRestoring(node) && node.Broken.Count == 0)
+            world.Violate("endless restore", outcome.Describe($"restoring on {node}"));
     }
 
     private async Task<Outcome> ContinueAsync(bool prefersAbort)

@@ -13,7 +13,10 @@ internal sealed class Actions(Truth truth, Administrator administrator, ProofRul
     private static readonly string[] Sequels = ["take-back", "resume", "commit-trial", "undo-trial"];
 
     /// <summary>The actions that only written stories have.</summary>
-    private static readonly string[] NeverDrawn = ["restart-etcd", "defragment", "repair-etcd", "assign-pool"];
+    private static readonly string[] NeverDrawn = ["defragment", "repair-etcd"];
+
+    /// <summary>The actions that take a voter away, for a while or for good.</summary>
+    public static IReadOnlyList<string> Disruptions { get; } = ["reboot", "restart-etcd", "try-defragment", "remove", "demote"];
 
     /// <summary>The actions that a seed chooses from. Any change of this list changes the story of every seed.</summary>
     public static IReadOnlyList<string> Drawn { get; } =
@@ -26,11 +29,10 @@ internal sealed class Actions(Truth truth, Administrator administrator, ProofRul
         "upgrade",
         "rotate",
         "join",
-        "remove",
         "promote",
-        "demote",
-        "reboot",
         "update-systems",
+        "assign-pool",
+        .. Disruptions,
     ];
 
     public static IReadOnlyList<string> Kinds { get; } = [.. Drawn, .. Sequels, .. NeverDrawn, "backup", "restore"];
@@ -61,6 +63,7 @@ internal sealed class Actions(Truth truth, Administrator administrator, ProofRul
             "update-systems" => administrator.UpdateSystemsAsync(),
             "restart-etcd" => administrator.RestartEtcdAsync(machine),
             "defragment" => administrator.DefragmentAsync(machine),
+            "try-defragment" => administrator.TryDefragmentAsync(machine),
             "repair-etcd" => DivergeAndRepairAsync(machine),
             "assign-pool" => administrator.AssignPoolAsync(machine),
             "backup" => administrator.Backups.CreateAsync(machine),

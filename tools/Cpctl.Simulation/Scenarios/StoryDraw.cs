@@ -33,17 +33,28 @@ internal sealed class StoryDraw(int seed)
     // Generators of neighbouring seeds begin with related numbers, so the seed is scrambled.
     private readonly Random _random = new((int)(unchecked((ulong)seed * (ulong)seed * 0x9E3779B97F4A7C15) >> 33));
 
+    private enum Pace
+    {
+        /// <summary>Few faults, so that work ends, the status is healthy, and the rules that need calm apply.</summary>
+        Calm,
+        Rough,
+
+        /// <summary>Hundreds of brief faults, which meet narrow windows while the work still advances.</summary>
+        Flurry,
+    }
+
     public Story Draw()
     {
         var controlPlanes = OneOf(1, 3, 3, 3, 3, 3, 3, 3, 5, 5);
         var shape = new ClusterShape(controlPlanes, OneOf(0, 0, 1, 1, 2), controlPlanes > 1 ? OneOf(0, 0, 1) : 0, OneOf(true, true, false));
-        var seconds = _random.Next(600, 901);
+        var pace = OneOf(Pace.Calm, Pace.Calm, Pace.Rough, Pace.Flurry, Pace.Flurry);
+        var seconds = pace == Pace.Calm ? _random.Next(300, 501) : _random.Next(600, 901);
         List<StoryEvent> events = [];
 
         // Work must be under way for faults to meet it, so the first action comes early.
-        string[] actions = [.. Some(Actions.Drawn, 0.35), "set-good"];
+        string[] actions = [.. Some(Actions.Drawn, 0.35), "set-good", "set-fatal"];
         var (moments, aimed) = (Some(Aim.Moments, 0.6), OneOf(0, 0.2, 0.5));
-        for (var count = _random.Next(3, 9); count > 0; count--)
+        for (var count = pace == Pace.Calm ? _random.Next(1, 4) : _random.Next(3, 9); count > 0; count--)
         {
             var after = events.Count > 0 && _random.NextDouble() < aimed ? OneOf(moments) : "";
             events.AddRange(DrawAction(OneOf(actions), Between(0, events.Count == 0 ? 20 : seconds * 0.8), after));
@@ -51,10 +62,21 @@ internal sealed class StoryDraw(int seed)
 
         var faults = Some(Faults.Frequent, 0.5);
         var programs = Some(Programs, 0.6);
-        for (var count = _random.Next(20, OneOf(60, 150, 250)); count > 0; count--)
+        var brief = Some(Faults.Frequent.Except(["kill", "crash", "power-loss"], StringComparer.Ordinal), 0.6);
+        var (fewest, most) = pace switch
+        {
+            Pace.Calm => (0, 5),
+            Pace.Rough => (20, OneOf(60, 150, 250)),
+            _ => (300, 900),
+        };
+        for (var count = _random.Next(fewest, most); count > 0; count--)
         {
             var after = _random.NextDouble() < aimed ? OneOf(moments) : "";
-            events.Add(DrawFault(OneOf(faults), Between(0, seconds), after, OneOf(programs)));
+
+            // A program that ends again and again waits for minutes, so a flurry has few such faults.
+            var isBrief = pace == Pace.Flurry && _random.Next(20) > 0;
+            var fault = DrawFault(OneOf(isBrief ? brief : faults), Between(0, seconds), after, OneOf(programs));
+            events.Add(isBrief && fault.For > 0 ? fault with { For = Between(0.2, 2.5) } : fault);
         }
 
         var deadReturn = _random.Next(3) > 0;
@@ -62,11 +84,13 @@ internal sealed class StoryDraw(int seed)
         foreach (var kind in Enumerable.Repeat("death", deaths).Concat(Enumerable.Repeat("data-loss", OneOf(0, 0, 0, 1, 2))))
             events.Add(DrawFault(kind, Between(0, seconds), OneOf("", OneOf(moments)), ""));
 
-        // Each of these is in about one story of six.
-        foreach (var kind in Faults.Rare.Concat(["no-start", "no-writes"]).Where(_ => _random.Next(6) == 0))
-            events.Add(DrawFault(kind, Between(0, seconds * 0.6), OneOf("", OneOf(moments)), ""));
-
-        for (var count = OneOf(0, 0, 0, 1, 1, 2); count > 0; count--)
+        foreach (
+            var kind in Faults.Rare.Concat(["delete", "no-start", "no-writes"]).Where(_ => _random.Next(pace == Pace.Calm ? 4 : 10) == 0)
+        )
+            events.AddRange(WithCompany(DrawFault(kind, Between(20, seconds * 0.6), "", "")));
+        if (_random.Next(4) == 0)
+            events.AddRange(DrawDisruptions(Between(0, seconds * 0.8)));
+        for (var count = pace == Pace.Calm ? OneOf(0, 0, 0, 1) : OneOf(0, 0, 0, 1, 1, 2); count > 0; count--)
             events.AddRange(DrawRestore(Between(30, seconds * 0.9), faults));
 
         return new(seed, shape, seconds, deadReturn, [.. events.Where(one => one.At <= seconds).OrderBy(one => one.At)]);
@@ -84,10 +108,18 @@ internal sealed class StoryDraw(int seed)
             "remove" => On("node", "gate", "dead", "canary") with { What = OneOf("", "", "", "evict") },
             "promote" => action with { On = "worker", Pick = _random.Next(6) },
             "demote" or "undo-rollout" => On("control-plane", "leader", "gate", "canary"),
-            "reboot" => On("control-plane", "leader", "node", "canary"),
+            "reboot" or "restart-etcd" or "assign-pool" or "try-defragment" => On("control-plane", "leader", "node", "canary"),
             _ => action,
         };
         yield return action;
+        if (kind == "set-fatal" && OneOf(true, false))
+        {
+            // The stop of a rollout must outlast its canary, and whatever renders a new revision.
+            yield return new(Between(at + 20, at + 90), OneOf("remove", "demote", "death")) { On = "canary" };
+            foreach (var next in DrawAction(OneOf("rotate", "rotate", "join", "promote"), Between(at + 90, at + 180), ""))
+                yield return next;
+            yield break;
+        }
 
         var sequel = (kind, action.What) switch
         {
@@ -106,6 +138,35 @@ internal sealed class StoryDraw(int seed)
                 Pick = _random.Next(6),
             };
     }
+
+    /// <summary>A rare fault would seldom meet anything by chance, so it gets work that needs what it breaks, and often an outage.</summary>
+    private IEnumerable<StoryEvent> WithCompany(StoryEvent fault)
+    {
+        yield return fault;
+        var work =
+            fault.On == "worker" ? "promote"
+            : fault.What == Deletions.Signers ? "rotate"
+            : OneOf("set-good", "set-good", "rotate", "reboot");
+        foreach (var action in DrawAction(work, Between(fault.At + 1, fault.At + 90), ""))
+            yield return action with
+            {
+                Pick = fault.Pick,
+            };
+        if (OneOf(true, true, false))
+            yield return DrawFault(OneOf("power-loss", "isolate"), Between(fault.At - 20, fault.At + 10), "", "") with
+            {
+                For = Between(90, 240),
+            };
+    }
+
+    /// <summary>Draws operations that need the gate, each when another one has just begun.</summary>
+    private IEnumerable<StoryEvent> DrawDisruptions(double at) =>
+        DrawAction("reboot", at, "")
+            .Concat(
+                Some(Actions.Disruptions, 0.4)
+                    .OrderBy(_ => _random.Next())
+                    .SelectMany(kind => DrawAction(kind, at, OneOf(Aim.NewGrant, Aim.EtcdStop)))
+            );
 
     /// <summary>Draws a backup, a restore, and faults that wait for their commands, which are too short to be met by chance.</summary>
     private IEnumerable<StoryEvent> DrawRestore(double at, string[] faults)
@@ -167,7 +228,7 @@ internal sealed class StoryDraw(int seed)
             _ => fault,
         };
 
-        StoryEvent Lasting(string what) => fault with { What = what, On = OneOf(fault.On, fault.On, "worker"), For = OneOf(0, 0, 300) };
+        StoryEvent Lasting(string what) => fault with { What = what, On = OneOf(fault.On, "worker"), For = OneOf(0, 0, 300) };
     }
 
     private T OneOf<T>(params T[] choices) => choices[_random.Next(choices.Length)];
