@@ -1,3 +1,4 @@
+using Cpctl.Api.Contract;
 using Cpctl.KubeClient.Runtime;
 using Cpctl.NodeLocal;
 
@@ -21,7 +22,7 @@ public sealed class ApiServerListFile(NodePaths paths)
         try
         {
             if (File.Exists(paths.ApiServersFile))
-                _good = ApiServerList.TryRead(File.ReadAllText(paths.ApiServersFile)) ?? _good;
+                _good = PureCalls.Current.Call(File.ReadAllText(paths.ApiServersFile), ApiServerList.TryRead) ?? _good;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Cpctl.Api.Contract.Resources;
 
@@ -19,6 +20,9 @@ public static class StatusHeartbeatPolicy
     /// </summary>
     public static readonly TimeSpan Limit = TimeSpan.FromSeconds(25);
 
+    /// <summary>Every controller asks about the same change, and each version is part of two changes.</summary>
+    private static readonly ConditionalWeakTable<ControlPlane, string> Serialized = [];
+
     /// <summary>
     /// Whether the operator on <paramref name="node"/> must rewrite the ControlPlane's status now, although nothing has changed.
     /// </summary>
@@ -29,7 +33,7 @@ public static class StatusHeartbeatPolicy
     public static bool IsOnlyRenewal(InformerChange<ControlPlane> change) =>
         change is { Type: WatchEventType.Modified, Previous: { } before, Object: var after }
         && before.Status?.RenewedAt != after.Status?.RenewedAt
-        && SignificantFields(before) == SignificantFields(after);
+        && Serialized.GetValue(before, SignificantFields) == Serialized.GetValue(after, SignificantFields);
 
     private static string SignificantFields(ControlPlane controlPlane) =>
         JsonSerializer.Serialize(

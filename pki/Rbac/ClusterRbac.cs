@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Text.Json.Nodes;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 
@@ -33,7 +34,8 @@ public static class ClusterRbac
 
     private static Assembly Assembly => typeof(ClusterRbac).Assembly;
 
-    private static IReadOnlyList<JsonObject> Parse(string yaml) => [.. Yaml.ReadAll(yaml).Select(document => document.AsObject())];
+    private static IReadOnlyList<JsonObject> Parse(string yaml) =>
+        [.. PureCalls.Current.Call(yaml, static text => Yaml.ReadAll(text)).Select(document => document.DeepClone().AsObject())];
 
     private static string Text(string name)
     {

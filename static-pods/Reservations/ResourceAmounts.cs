@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Text.Json.Nodes;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 
 namespace Cpctl.StaticPods.Reservations;
@@ -43,7 +44,7 @@ public readonly record struct ResourceAmounts(long Cpu, long Memory, long Pods)
     {
         try
         {
-            return OfPod(Yaml.Read(text));
+            return PureCalls.Current.Call(text, static manifest => OfPod(Yaml.Read(manifest)));
         }
         catch (Exception e) when (e is YamlFormatException or InvalidOperationException)
         {

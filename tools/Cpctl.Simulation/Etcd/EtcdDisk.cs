@@ -16,6 +16,8 @@ namespace Cpctl.Simulation.Etcd;
 /// </summary>
 internal sealed class EtcdDisk : IDisposable
 {
+    private static readonly MemoryStream Buffer = new();
+
     private readonly SafeFileHandle _database;
     private readonly KeyStore _store;
 
@@ -78,7 +80,8 @@ internal sealed class EtcdDisk : IDisposable
 
     private Span<byte> Image(RaftState state)
     {
-        using var image = new MemoryStream();
+        var image = Buffer;
+        image.SetLength(0);
         var bolt = new BoltWriter(image, 4096);
         bolt.Bucket("key"u8);
         var values = state.Index == 0 ? [] : _store.Between("", KeyRequests.EndOfKeys, state.Revision);

@@ -21,6 +21,9 @@ internal sealed record Container(
     public string? FatalFlag => Arguments.FirstOrDefault(argument => argument.Contains($"{Fatal}-", StringComparison.Ordinal));
 
     /// <summary>Returns the last value of --name=value.</summary>
-    public string? Flag(string name) =>
-        Arguments.LastOrDefault(argument => argument.StartsWith($"--{name}=", StringComparison.Ordinal))?[(name.Length + 3)..];
+    public string? Flag(string name)
+    {
+        var prefix = $"--{name}=";
+        return Arguments.LastOrDefault(argument => argument.StartsWith(prefix, StringComparison.Ordinal))?[prefix.Length..];
+    }
 }

@@ -19,6 +19,7 @@ internal sealed class Scheduler : TimeProvider, IThreadPoolWorkItem
     private Task? _main;
     private long _order;
     private int _turns;
+    private int _timersKept;
 
     public TimeSpan Elapsed { get; private set; }
 
@@ -89,8 +90,21 @@ internal sealed class Scheduler : TimeProvider, IThreadPoolWorkItem
             field.SetValue(generator, (ulong)values.NextInt64(1, long.MaxValue));
     }
 
+    /// <summary>Nearly all timeouts are cancelled long before they are due, and would make the queue a hundred times longer.</summary>
+    private void DropCancelled()
+    {
+        if (_timers.Count <= 4 * _timersKept)
+            return;
+
+        var valid = _timers.UnorderedItems.Where(entry => entry.Element.Order == entry.Priority.Order).ToList();
+        _timers.Clear();
+        _timers.EnqueueRange(valid);
+        _timersKept = valid.Count;
+    }
+
     private bool FireNext()
     {
+        DropCancelled();
         while (_timers.TryDequeue(out var timer, out var at))
         {
             if (timer.Order != at.Order)

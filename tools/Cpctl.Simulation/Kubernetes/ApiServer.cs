@@ -24,6 +24,7 @@ internal sealed class ApiServer : Server
     private readonly Uri[] _etcdServers;
     private readonly string _etcdAuthorities;
     private readonly List<ObjectWatch> _watches = [];
+    private readonly Dictionary<string, string?> _files = new(StringComparer.Ordinal);
     private X509Certificate2Collection? _serving;
     private string _clientAuthorities = "";
     private EtcdMember? _connected;
@@ -266,9 +267,12 @@ internal sealed class ApiServer : Server
     private string ReloadAuthorities() => _clientAuthorities = Read("client-ca-file") ?? _clientAuthorities;
 
     private string? PathOf(string flag) =>
-        _container.Flag(flag) is { } path && _container.Resolve(path) is var file && File.Exists(file) ? file : null;
+        _files.TryGetValue(flag, out var known)
+            ? known
+            : _files[flag] = _container.Flag(flag) is { } path ? _container.Resolve(path) : null;
 
-    private string? Read(string flag) => PathOf(flag) is { } file ? File.ReadAllText(file) : null;
+    private string? Read(string flag) => PathOf(flag) is { } file ? FileCache.Text(file) : null;
 
-    private X509Certificate2Collection? Chain(string flag) => PathOf(flag) is { } file ? Trust.Read(file) : null;
+    private X509Certificate2Collection? Chain(string flag) =>
+        PathOf(flag) is { } file && Trust.Read(file) is { Count: > 0 } chain ? chain : null;
 }

@@ -15,10 +15,12 @@ internal static class SystemObjects
     {
         void Add(string plural, string? ns, string name, string labels, string fields)
         {
+            if (objects.Get(plural, ns, name) is not null)
+                return;
+
             var scope = ns is null ? "" : $"\"namespace\":\"{ns}\",";
             var json = $$"""{"metadata":{"name":"{{name}}",{{scope}}"labels":{ {{labels}} } }{{fields}} }""";
-            if (objects.Get(plural, ns, name) is null)
-                objects.Put(plural, StrictJson.Parse(json)!.AsObject());
+            objects.Put(plural, StrictJson.Parse(json)!.AsObject());
         }
 
         foreach (var name in (string[])["default", "kube-system", "kube-public", "kube-node-lease"])

@@ -45,6 +45,7 @@ internal sealed class SimulatedPlatform(SimulatedProcess process) : HostPlatform
     /// <summary>Lets the process crash right after a rename or a deletion.</summary>
     public override void SyncDirectory(string directory)
     {
+        FileCache.Clear();
         if (!process.MayWrite())
             throw new IOException($"{process} was killed");
     }

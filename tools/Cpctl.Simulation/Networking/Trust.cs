@@ -1,9 +1,9 @@
 using System.Net.Security;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
-using System.Text;
 using Cpctl.Api.Contract;
 using Cpctl.Pki.Signers;
+using Cpctl.Simulation.Kernel;
 
 namespace Cpctl.Simulation.Networking;
 
@@ -17,7 +17,7 @@ internal static class Trust
 
     /// <summary>The certificates of a PEM file; none if it is missing. They are shared: do not change or dispose them.</summary>
     public static X509Certificate2Collection Read(string file) =>
-        AuthorityBundle.Read(File.Exists(file) ? Encoding.ASCII.GetString(File.ReadAllBytes(file)) : "");
+        FileCache.Get(file, static path => AuthorityBundle.Read(FileCache.Text(path) ?? ""));
 
     /// <summary>Whether a chain, leaf first, leads to one of the CAs and is valid now. As in Go, the CA need not be a root.</summary>
     public static bool Verifies(X509Certificate2Collection chain, string authoritiesPem, DateTimeOffset now) =>

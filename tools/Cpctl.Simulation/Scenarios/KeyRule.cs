@@ -57,7 +57,7 @@ internal sealed class KeyRule(Truth truth)
                 yield return $"etcd on {etcd.Machine} does not trust {container.Pod} on {machine}";
         }
 
-        var authorities = File.ReadAllText(PathOf(etcd.Machine, "ca.crt"));
+        var authorities = FileCache.Text(PathOf(etcd.Machine, "ca.crt")) ?? "";
         if (Truth.ApiServers(machine).Any(server => server.Certificates is { } chain && !Trust.Verifies(chain, authorities, machine.Now)))
             yield return $"ca.crt on {etcd.Machine} does not verify an API server on {machine}";
         if (Truth.ApiServers(machine).Any(issuer => Truth.ApiServers(etcd.Machine).Any(server => !server.AcceptsTokensOf(issuer))))
@@ -69,7 +69,7 @@ internal sealed class KeyRule(Truth truth)
     {
         var leaves = (
             from machine in machines
-            from leaf in LeavesOf(machine)
+            from leaf in FileCache.Get(machine, LeavesOf)
             where leaf.Directory is not null
             select (leaf.Issuer, Name: $"{leaf.Name} on {machine}", Chain: Trust.Read(leaf.CertificatePath))
         ).ToList();
@@ -83,10 +83,9 @@ internal sealed class KeyRule(Truth truth)
 
     private IEnumerable<(string Holder, string Pem)> InUse(Machine machine, string bundle, string[] readers)
     {
-        if (!File.Exists(PathOf(machine, bundle)))
+        if (FileCache.Text(PathOf(machine, bundle)) is not { } pem)
             yield break;
 
-        var pem = File.ReadAllText(PathOf(machine, bundle));
         yield return (machine.Name, pem);
         foreach (var process in machine.Processes.Where(one => !one.Stopping.IsCancellationRequested))
         {

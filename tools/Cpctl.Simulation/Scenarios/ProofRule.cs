@@ -20,8 +20,6 @@ internal sealed class ProofRule(Truth truth, Faults faults)
     private readonly Dictionary<Machine, long?> _lastGood = [];
     private readonly HashSet<(Machine Machine, string Pod)> _started = [];
 
-    /// <summary>The workers of the installation. One that joins or is demoted takes the spec's settings even if they have failed.</summary>
-    private readonly HashSet<Machine> _steadyWorkers = [];
     private bool _wasRetried;
 
     /// <summary>After a retry, another node may take the place of a canary that has left.</summary>
@@ -33,15 +31,10 @@ internal sealed class ProofRule(Truth truth, Faults faults)
         Reached(machine, container.FatalFlag);
     }
 
-    public void Installed()
-    {
-        truth.Watch(ResourceTypes.ControlPlanes.Plural, SeeEdit);
-        _steadyWorkers.UnionWith(truth.WithRole(NodeRoles.Worker));
-    }
+    public void Installed() => truth.Watch(ResourceTypes.ControlPlanes.Plural, SeeEdit);
 
     public void Check()
     {
-        _steadyWorkers.IntersectWith(truth.WithRole(NodeRoles.Worker));
         foreach (var machine in truth.World.Machines.Where(one => one.IsOn))
         {
             var good = Truth.LastGoodRevision(machine);
@@ -50,9 +43,8 @@ internal sealed class ProofRule(Truth truth, Faults faults)
             _lastGood[machine] = good;
 
             // The kubelet is no container. It starts with the flags of this file.
-            var file = machine.Paths.KubeletEnvironmentFile;
-            var flags = File.Exists(file) ? File.ReadAllText(file).Split(' ', '"') : [];
-            Reached(machine, Array.Find(flags, IsFatal));
+            if (FileCache.Text(machine.Paths.KubeletEnvironmentFile) is { } flags && IsFatal(flags))
+                Reached(machine, Array.Find(flags.Split(' ', '"'), IsFatal));
         }
     }
 
@@ -63,9 +55,13 @@ internal sealed class ProofRule(Truth truth, Faults faults)
 
     private void Reached(Machine machine, string? flag)
     {
-        if (flag is not null && _steadyWorkers.Contains(machine))
+        if (flag is null || faults.HasErasedStatus)
+            return;
+
+        // A demoted canary has the flag until its new agent writes the kubelet's files.
+        if (NodeIdentity.TryLoad(machine.Paths)?.Role == NodeRole.Worker && !_canaries.ContainsValue(machine))
             truth.World.Violate("fatal change", $"{flag} has reached the worker {machine} without a proof");
-        if (flag is null || faults.HasErasedStatus || !HasControlPlane(machine))
+        if (!HasControlPlane(machine))
             return;
 
         var state = AgentState.Load(machine.Paths);

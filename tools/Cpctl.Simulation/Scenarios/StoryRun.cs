@@ -51,6 +51,7 @@ internal sealed class StoryRun
     private async Task<RunResult> WatchAsync(Story story, double? idle)
     {
         using var over = new CancellationTokenSource();
+        await using var expiry = _world.Clock.CreateTimer(_ => FileCache.Clear(), null, TimeSpan.Zero, FileCache.Lifetime);
         var ending = "";
         var telling = GuardAsync(async () => ending = await TellAsync(story, idle, over.Token));
         await GuardAsync(async () =>

@@ -65,7 +65,7 @@ internal sealed class Truth(World world)
 
     public static bool HasAgent(Machine machine) => Running(machine, ComponentNames.Agent).Any();
 
-    public static long? LastGoodRevision(Machine machine) => AgentState.Load(machine.Paths).LastGood;
+    public static long? LastGoodRevision(Machine machine) => FileCache.Get(machine.Paths, AgentState.Load).LastGood;
 
     public static string DataOf(Machine machine) => Path.Combine(machine.Paths.EtcdDataDirectory, "member");
 
