@@ -5,9 +5,9 @@ using Cpctl.Api.Contract.Status;
 using Cpctl.Bootstrap;
 using Cpctl.Bootstrap.Preflight;
 using Cpctl.KubeClient;
+using Cpctl.Simulation.Etcd;
 using Cpctl.Simulation.Hosts;
 using Cpctl.Simulation.Kernel;
-using Cpctl.Simulation.Kubernetes;
 using Cpctl.Simulation.Networking;
 using static System.FormattableString;
 
@@ -95,7 +95,7 @@ internal sealed class Installer(World world)
         Members.Add(machine);
         var words = token.Lines.Last(line => line.StartsWith("cpctl join ", StringComparison.Ordinal)).Split(' ');
         var join = await Shell.CpctlAsync(machine, [.. words.Skip(1), .. NodeOptions(machine)]);
-        if (!join.IsDone && ApiObjects.Of(world)?.Get(ResourceTypes.ControlPlaneNodes.Plural, null, machine.Name) is null)
+        if (!join.IsDone && Objects()?.Get(ResourceTypes.ControlPlaneNodes.Plural, null, machine.Name) is null)
             Members.Remove(machine);
         return join;
     }
@@ -180,6 +180,13 @@ internal sealed class Installer(World world)
             cluster.Status is { } status
             && status.ObservedGeneration == cluster.Metadata.Generation
             && status.Conditions.Any(condition => condition is { Type: ConditionTypes.Ready, Status: ConditionStatus.True });
+    }
+
+    /// <summary>Returns the objects of the cluster that has a quorum, or else of the newest one.</summary>
+    private ApiObjects? Objects()
+    {
+        var all = world.Part<EtcdClusters>().All;
+        return (all.FindLast(one => one.HasQuorum) ?? all.LastOrDefault()) is { } cluster ? new(cluster.Store, world.Clock) : null;
     }
 }
 

@@ -3,12 +3,11 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Simulation.Etcd;
 
-namespace Cpctl.Simulation.Kubernetes;
+namespace Cpctl.ApiModel;
 
 /// <summary>A value of etcd, parsed once for all API servers, and serialized once for all their clients.</summary>
-internal sealed class StoredObject
+public sealed class StoredObject
 {
     private (string? ApiVersion, byte[] Json) _served = (null, []);
     private ResourceKind? _defined;
@@ -40,7 +39,7 @@ internal sealed class StoredObject
             return _served.Json;
 
         var buffer = new ArrayBufferWriter<byte>();
-        using (var writer = new Utf8JsonWriter(buffer))
+        using (var writer = new Utf8JsonWriter(buffer, new() { MaxDepth = int.MaxValue }))
         {
             writer.WriteStartObject();
             writer.WriteString("apiVersion", isMetadataOnly ? "meta.k8s.io/v1" : apiVersion);

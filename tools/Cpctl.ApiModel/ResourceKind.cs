@@ -1,10 +1,10 @@
 using System.Text.Json.Nodes;
 
-namespace Cpctl.Simulation.Kubernetes;
+namespace Cpctl.ApiModel;
 
 /// <summary>A resource that the API serves.</summary>
 /// <param name="Folder">The prefix of its keys in etcd, with a final slash.</param>
-internal sealed record ResourceKind(string Group, string Kind, string Plural, bool IsNamespaced, string Folder)
+public sealed record ResourceKind(string Group, string Kind, string Plural, bool IsNamespaced, string Folder)
 {
     public const string Definitions = "customresourcedefinitions";
 

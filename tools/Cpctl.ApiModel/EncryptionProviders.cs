@@ -3,15 +3,14 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
 using Cpctl.KubeClient;
-using Cpctl.Simulation.Etcd;
 
-namespace Cpctl.Simulation.Kubernetes;
+namespace Cpctl.ApiModel;
 
 /// <summary>
 /// An EncryptionConfiguration. No cipher runs: a value starts with a seal, which is the key's real prefix and a hash of its secret, and a
 /// server reads only the values whose seal it has.
 /// </summary>
-internal sealed class EncryptionProviders(JsonNode? configuration)
+public sealed class EncryptionProviders(JsonNode? configuration)
 {
     private static readonly string[] Plain = [""];
 

@@ -1,10 +1,10 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 
-namespace Cpctl.Simulation.Kubernetes;
+namespace Cpctl.ApiModel;
 
 /// <summary>The label and field selectors of a list or a watch.</summary>
-internal sealed partial class Selector(string? labels, string? fields)
+public sealed partial class Selector(string? labels, string? fields)
 {
     private readonly List<Term> _terms = [.. Parse(labels, isField: false), .. Parse(fields, isField: true)];
 

@@ -4,9 +4,8 @@ using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
 using Cpctl.KubeClient;
-using Cpctl.Simulation.Etcd;
 
-namespace Cpctl.Simulation.Kubernetes;
+namespace Cpctl.ApiModel;
 
 /// <summary>One create, update, patch, delete or eviction. Pods are deleted without a grace period, and no budget protects them.</summary>
 internal sealed class ObjectWriter(KeyStore store, TimeProvider time, EncryptionProviders encryption, ResourceKind kind, ApiCall call)
@@ -14,6 +13,8 @@ internal sealed class ObjectWriter(KeyStore store, TimeProvider time, Encryption
     private const string Apply = "application/apply-patch+yaml";
 
     private readonly ApiObjects _objects = new(store, time);
+
+    public required bool RequiresNamespace { get; init; }
 
     private string Key => kind.Key(call.Namespace, call.Name!);
 
@@ -44,7 +45,7 @@ internal sealed class ObjectWriter(KeyStore store, TimeProvider time, Encryption
 
     private HttpResponseMessage Store(JsonObject? before, JsonObject item)
     {
-        if (before is null && call.Namespace is { } ns && _objects.Get("namespaces", null, ns) is null)
+        if (RequiresNamespace && before is null && call.Namespace is { } ns && _objects.Get("namespaces", null, ns) is null)
             throw ApiCall.Refusal(HttpStatusCode.NotFound, $"namespaces \"{ns}\" not found");
         if (before is not null)
             Require(before, item["metadata"]);

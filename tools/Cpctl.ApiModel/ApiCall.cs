@@ -6,10 +6,10 @@ using System.Web;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.KubeClient;
 
-namespace Cpctl.Simulation.Kubernetes;
+namespace Cpctl.ApiModel;
 
 /// <summary>A request, taken apart as the API server does before it authorizes it.</summary>
-internal sealed class ApiCall
+public sealed class ApiCall
 {
     public ApiCall(HttpRequestMessage request, byte[] body)
     {
@@ -26,7 +26,8 @@ internal sealed class ApiCall
             (Namespace, rest) = (ns, rest[2..]);
         (Plural, Name, Subresource) = (rest.ElementAtOrDefault(0), rest.ElementAtOrDefault(1), rest.ElementAtOrDefault(2));
         Selector = new Selector(Query["labelSelector"], Query["fieldSelector"]);
-        Verb = request.Method.Method switch
+        Method = request.Method.Method;
+        Verb = Method switch
         {
             "GET" when Plural is not null && Name is null => Query["watch"] is null ? "list" : "watch",
             "POST" => "create",
@@ -35,6 +36,8 @@ internal sealed class ApiCall
         };
         Name ??= Selector.Name;
     }
+
+    public string Method { get; }
 
     public string Path { get; }
 
@@ -99,7 +102,7 @@ internal sealed class ApiCall
     public static JsonArray Array(IEnumerable<string> texts) => new([.. texts.Select(text => (JsonNode?)text)]);
 }
 
-internal sealed record ApiUser(string Name, IReadOnlyList<string> Groups)
+public sealed record ApiUser(string Name, IReadOnlyList<string> Groups)
 {
     public const string Authenticated = "system:authenticated";
 

@@ -1,13 +1,14 @@
+using System.Collections.Concurrent;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 
-namespace Cpctl.Simulation.Kubernetes;
+namespace Cpctl.ApiModel;
 
 /// <summary>What patches and schemas do to an object's fields. All methods change their first argument.</summary>
-internal static class JsonFields
+public static class JsonFields
 {
-    private static readonly Dictionary<string, Regex> Patterns = new(StringComparer.Ordinal);
+    private static readonly ConcurrentDictionary<string, Regex> Patterns = new(StringComparer.Ordinal);
 
     /// <summary>Applies a JSON merge patch.</summary>
     public static JsonObject Merge(JsonObject target, JsonObject patch)
@@ -133,7 +134,7 @@ internal static class JsonFields
     }
 
     private static Regex Compiled(string pattern) =>
-        Patterns.GetValueOrDefault(pattern) ?? (Patterns[pattern] = new(pattern, RegexOptions.ExplicitCapture, Regex.InfiniteMatchTimeout));
+        Patterns.GetOrAdd(pattern, text => new(text, RegexOptions.ExplicitCapture, Regex.InfiniteMatchTimeout));
 
     private static JsonObject Owned(JsonNode? node) =>
         new((node as JsonObject ?? []).Select(one => KeyValuePair.Create($"f:{one.Key}", (JsonNode?)Owned(one.Value))));

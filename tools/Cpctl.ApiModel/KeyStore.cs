@@ -1,7 +1,7 @@
-namespace Cpctl.Simulation.Etcd;
+namespace Cpctl.ApiModel;
 
 /// <summary>A cluster's committed keys, and their changes since the last compaction. Each change has a revision of its own.</summary>
-internal sealed class KeyStore
+public sealed class KeyStore
 {
     private readonly Dictionary<string, StoredValue> _values = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _keys = new(StringComparer.Ordinal);
@@ -96,7 +96,7 @@ internal sealed class KeyStore
 }
 
 /// <summary>One version of a key.</summary>
-internal sealed class StoredValue(string key, byte[] value, long createRevision, long modRevision, long version, long lease)
+public sealed class StoredValue(string key, byte[] value, long createRevision, long modRevision, long version, long lease)
 {
     public string Key => key;
 
@@ -116,4 +116,4 @@ internal sealed class StoredValue(string key, byte[] value, long createRevision,
 
 /// <param name="Now">Null for a deletion.</param>
 /// <param name="Before">Null for a creation.</param>
-internal sealed record StoreChange(long Revision, string Key, StoredValue? Now, StoredValue? Before);
+public sealed record StoreChange(long Revision, string Key, StoredValue? Now, StoredValue? Before);

@@ -2,25 +2,16 @@ using System.Text;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
-using Cpctl.Simulation.Etcd;
-using Cpctl.Simulation.Kernel;
 
-namespace Cpctl.Simulation.Kubernetes;
+namespace Cpctl.ApiModel;
 
 /// <summary>
 /// A cluster's objects as etcd has them, for models and checks: without network, permissions, defaults or conflicts, and whatever key
 /// encrypts them. The returned instances are shared, so clone one before you change it.
 /// </summary>
-/// <param name="time">Dates new objects; by default the clock of the calling process.</param>
-internal sealed class ApiObjects(KeyStore store, TimeProvider? time = null)
+/// <param name="time">Dates new objects.</param>
+public sealed class ApiObjects(KeyStore store, TimeProvider time)
 {
-    /// <summary>Returns the objects of the cluster that has a quorum, or else of the newest one.</summary>
-    public static ApiObjects? Of(World world)
-    {
-        var all = world.Part<EtcdClusters>().All;
-        return (all.FindLast(one => one.HasQuorum) ?? all.LastOrDefault()) is { } cluster ? new(cluster.Store, world.Clock) : null;
-    }
-
     public JsonObject? Get(string plural, string? ns, string name) =>
         store.Get(KindOf(plural).Key(ns, name)) is { } value ? StoredObject.Of(value).Item : null;
 
@@ -48,7 +39,7 @@ internal sealed class ApiObjects(KeyStore store, TimeProvider? time = null)
         var value = store.Get(key);
         var before = value is null ? null : StoredObject.Of(value);
         var old = before?.Item["metadata"];
-        var now = (time ?? SimulatedProcess.Current?.Time)?.GetUtcNow() ?? Scheduler.Start;
+        var now = time.GetUtcNow();
         (item["apiVersion"], item["kind"]) = (kind.StoredApiVersion, kind.Kind);
         metadata["uid"] = (string?)old?["uid"] ?? $"{now.UtcTicks & uint.MaxValue:x8}-0000-4000-8000-{store.Revision:x12}";
         metadata["creationTimestamp"] = (string?)old?["creationTimestamp"] ?? Rfc3339.Seconds(now);

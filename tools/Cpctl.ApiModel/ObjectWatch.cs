@@ -6,12 +6,11 @@ using System.Text.Json.Nodes;
 using System.Threading.Channels;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.KubeClient;
-using Cpctl.Simulation.Etcd;
 
-namespace Cpctl.Simulation.Kubernetes;
+namespace Cpctl.ApiModel;
 
 /// <summary>One watch: it turns the store's changes into lines for its client.</summary>
-internal sealed class ObjectWatch(KeyStore store, TimeProvider time, EncryptionProviders encryption, ResourceKind kind, ApiCall call)
+public sealed class ObjectWatch(KeyStore store, TimeProvider time, EncryptionProviders encryption, ResourceKind kind, ApiCall call)
 {
     private static readonly TimeSpan BookmarkInterval = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan DeafFor = TimeSpan.FromSeconds(5);
@@ -21,6 +20,7 @@ internal sealed class ObjectWatch(KeyStore store, TimeProvider time, EncryptionP
     private readonly string _apiVersion = kind.ApiVersion(call.Version!);
     private readonly string _prefix = call.Prefix(kind);
     private readonly long _from = long.Parse(call.Query["resourceVersion"] ?? "0", CultureInfo.InvariantCulture);
+    private Action<byte[]>? _deliver;
     private ITimer? _timer;
     private bool _isDeaf;
 
@@ -42,9 +42,7 @@ internal sealed class ObjectWatch(KeyStore store, TimeProvider time, EncryptionP
         await using var timer = _timer = time.CreateTimer(_ => Tick(), null, BookmarkInterval, BookmarkInterval);
         if (_from > 0 && _from < store.Compacted)
             Fail(Expired());
-        foreach (var change in _from > 0 ? store.Since(_from) : store.Range(_prefix).Select(one => new StoreChange(1, one.Key, one, null)))
-            Tell(change);
-        store.Changed += Tell;
+        Start();
         try
         {
             await foreach (var (at, line) in _lines.Reader.ReadAllAsync(limit.Token))
@@ -60,10 +58,22 @@ internal sealed class ObjectWatch(KeyStore store, TimeProvider time, EncryptionP
         }
         finally
         {
-            store.Changed -= Tell;
+            Stop();
             await _pipe.Writer.CompleteAsync();
         }
     }
+
+    /// <summary>Follows the store until <see cref="Stop"/>. Only <see cref="RunAsync"/> adds bookmarks, expiry and a timeout.</summary>
+    /// <param name="deliver">Takes each line on the writer's thread, in place of <see cref="Response"/>.</param>
+    public void Start(Action<byte[]>? deliver = null)
+    {
+        _deliver = deliver;
+        foreach (var change in _from > 0 ? store.Since(_from) : store.Range(_prefix).Select(one => new StoreChange(1, one.Key, one, null)))
+            Tell(change);
+        store.Changed += Tell;
+    }
+
+    public void Stop() => store.Changed -= Tell;
 
     private void Tick()
     {
@@ -106,6 +116,9 @@ internal sealed class ObjectWatch(KeyStore store, TimeProvider time, EncryptionP
     private void Send(string type, byte[] json)
     {
         byte[] line = [.. Encoding.ASCII.GetBytes($"{{\"type\":\"{type}\",\"object\":"), .. json, .. "}\n"u8];
-        _lines.Writer.TryWrite((time.GetTimestamp(), line));
+        if (_deliver is null)
+            _lines.Writer.TryWrite((time.GetTimestamp(), line));
+        else
+            _deliver(line);
     }
 }

@@ -4,18 +4,20 @@ using System.Net;
 using System.Text;
 using System.Text.Json.Nodes;
 using Cpctl.KubeClient;
-using Cpctl.Simulation.Etcd;
 
-namespace Cpctl.Simulation.Kubernetes;
+namespace Cpctl.ApiModel;
 
 /// <summary>The API's resources and their discovery, without network or users.</summary>
-internal sealed class ObjectApi(KeyStore store, TimeProvider time, EncryptionProviders? providers = null)
+public sealed class ObjectApi(KeyStore store, TimeProvider time, EncryptionProviders? providers = null)
 {
     private readonly EncryptionProviders _encryption = providers ?? new(null);
 
     public KeyStore Store => store;
 
     public ApiObjects Objects { get; } = new(store, time);
+
+    /// <summary>Whether an object is refused if its Namespace does not exist.</summary>
+    public bool RequiresNamespaces { get; init; } = true;
 
     private static KubernetesApiException NotServed =>
         ApiCall.Refusal(HttpStatusCode.NotFound, "the server could not find the requested resource");
@@ -34,6 +36,12 @@ internal sealed class ObjectApi(KeyStore store, TimeProvider time, EncryptionPro
         if (kind is null || !kind.Versions.Contains(call.Version!, StringComparer.Ordinal))
             throw NotServed;
 
+        return Answer(kind, call, run);
+    }
+
+    /// <summary>Answers for a given kind, whether or not a stored CRD defines it.</summary>
+    public HttpResponseMessage Answer(ResourceKind kind, ApiCall call, Func<ObjectWatch, Task>? run = null)
+    {
         switch (call.Verb)
         {
             case "get" when call.Subresource is null or "status":
@@ -43,13 +51,16 @@ internal sealed class ObjectApi(KeyStore store, TimeProvider time, EncryptionPro
             case "list":
                 return ApiCall.Answer(List(kind, call));
             case "watch":
-                var watch = new ObjectWatch(store, time, _encryption, kind, call);
+                var watch = Watch(kind, call);
                 _ = run?.Invoke(watch) ?? watch.RunAsync((_, _) => Task.CompletedTask, CancellationToken.None);
                 return watch.Response();
             default:
-                return new ObjectWriter(store, time, _encryption, kind, call).Write();
+                return new ObjectWriter(store, time, _encryption, kind, call) { RequiresNamespace = RequiresNamespaces }.Write();
         }
     }
+
+    /// <summary>Returns a watch that has not started yet.</summary>
+    public ObjectWatch Watch(ResourceKind kind, ApiCall call) => new(store, time, _encryption, kind, call);
 
     /// <summary>Returns one page. The token of the next holds the revision of the first page, and the key at which to go on.</summary>
     private byte[] List(ResourceKind kind, ApiCall call)
