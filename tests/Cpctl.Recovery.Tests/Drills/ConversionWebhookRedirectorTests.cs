@@ -15,7 +15,7 @@ public sealed class ConversionWebhookRedirectorTests
     public async Task Edit_OperatorWasInstalledAgain_UsesItsPresentAddressAndAuthority()
     {
         var service = Sample.Object("Service shop/convert", "spec: {clusterIP: 10.96.0.9}");
-        using var server = new ObjectServer(Definition(Webhook("new")), service);
+        var server = new ObjectServer(Definition(Webhook("new")), service);
         using var cluster = server.Connect();
         var stored = Definition($"webhookClientConfig: {{caBundle: old, {Service}}}");
         var sut = new ConversionWebhookRedirector();
@@ -32,7 +32,7 @@ public sealed class ConversionWebhookRedirectorTests
     [Fact]
     public async Task Undo_ClusterServesAnotherVersion_GivesTheOriginalBackAndChoosesThatVersion()
     {
-        using var server = new ObjectServer(Definition(Webhook("new"), servesFirst: "false"));
+        var server = new ObjectServer(Definition(Webhook("new"), servesFirst: "false"));
         using var cluster = server.Connect();
         var stored = Definition(Webhook("old"));
         await new ConversionWebhookRedirector().EditAsync(stored.Json, cluster, Cancellation);

@@ -289,7 +289,7 @@ public sealed class FileKeyExportTests : IDisposable
             "controlplanes",
             IsNamespaced: false
         );
-        using var cluster = new ObjectServer([new(kind, JsonNode.Parse("""{"metadata": {"name": "cluster"}}""")!.AsObject())]);
+        var cluster = new ObjectServer([new(kind, JsonNode.Parse("""{"metadata": {"name": "cluster"}}""")!.AsObject())]);
         var finder = new DeletionFinder(Access with { Connect = cluster.Connect }, new(chain.Place, null, [identity]), null, notes.Add);
         Assert.Equal(deletions, (await finder.ListAsync("cm", "shop", Cancellation)).Count);
         Assert.EndsWith(" to 2026-01-02T03:12:00Z", notes[0], StringComparison.Ordinal);

@@ -35,7 +35,7 @@ public sealed class ApiServiceTests
     private static async Task<SelectedBackupObjects> ReadAsync(RecordedCluster cluster, long revision)
     {
         using var bundle = await cluster.OpenAsync(revision);
-        using var server = new ObjectServer();
+        var server = new ObjectServer();
         using var client = server.Connect();
         var pointInTime = new BackupApiConnection(client, "the backup", null, bundle.Snapshot);
         return await SelectedBackupObjects.ReadAsync(

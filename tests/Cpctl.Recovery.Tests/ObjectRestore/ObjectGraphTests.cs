@@ -267,7 +267,7 @@ public sealed class ObjectGraphTests
 
     private static async Task<IReadOnlyList<RestoreCandidate>> ReadAsync(ObjectSelection selection, params ApiObject[] objects)
     {
-        using var server = new ObjectServer(objects);
+        var server = new ObjectServer(objects);
         using var client = server.Connect();
         var backup = new BackupApiConnection(client, "the backup", null);
         return (await SelectedBackupObjects.ReadAsync(backup, selection, null, TestContext.Current.CancellationToken)).Candidates;

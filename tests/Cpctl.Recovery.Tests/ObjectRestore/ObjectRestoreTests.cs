@@ -12,7 +12,7 @@ namespace Cpctl.Recovery.Tests.ObjectRestore;
 
 /// <summary>Restores from one simulated API server into another.</summary>
 [Trait("Category", "Unit")]
-public sealed class ObjectRestoreTests : IDisposable
+public sealed class ObjectRestoreTests
 {
     private const string Enforce = "pod-security.kubernetes.io/enforce";
 
@@ -21,6 +21,7 @@ public sealed class ObjectRestoreTests : IDisposable
     private readonly ApiObject _settings = Sample.Object("ConfigMap shop/settings", "data: {colour: blue}");
     private readonly ApiObject _secret = Sample.Object(
         "Secret shop/password",
+        "type: Opaque",
         metadata: "managedFields: [{manager: helm}], "
             + "ownerReferences: [{apiVersion: example.com/v1, kind: Widget, name: w, uid: old, controller: true}]"
     );
@@ -35,12 +36,6 @@ public sealed class ObjectRestoreTests : IDisposable
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    public void Dispose()
-    {
-        _past.Dispose();
-        _live.Dispose();
-    }
-
     [Fact]
     public async Task Restore_Namespace_CreatesTheSecretBeforeItsOwnerAndLinksItAfterwards()
     {
@@ -54,7 +49,8 @@ public sealed class ObjectRestoreTests : IDisposable
             "PATCH secrets shop/password",
         ];
         Assert.Equal(order, _live.Writes.Intersect(order, StringComparer.Ordinal));
-        Assert.Equal("new-w", (string?)Assert.Single(_live[_secret].Owners)["uid"]);
+        Assert.Equal(_live[_widget].Text("metadata", "uid"), (string?)Assert.Single(_live[_secret].Owners)["uid"]);
+        Assert.NotEqual("old", _live[_widget].Text("metadata", "uid"));
         Assert.True(_live[_secret].IsWrittenBy("helm"));
         Assert.All(await PlanAsync(), step => Assert.Equal(ObjectRestoreAction.Same, step.Action));
     }
@@ -196,7 +192,7 @@ public sealed class ObjectRestoreTests : IDisposable
 
         await RunAsync(await PlanAsync(overwrites: true));
 
-        Assert.Equal("new-w", (string?)Assert.Single(_live[_secret].Owners)["uid"]);
+        Assert.Equal(_live[_widget].Text("metadata", "uid"), (string?)Assert.Single(_live[_secret].Owners)["uid"]);
     }
 
     [Fact]
@@ -338,7 +334,7 @@ public sealed class ObjectRestoreTests : IDisposable
 
         await RestoreAsync();
 
-        Assert.Equal("new-w", (string?)Assert.Single(_live[_secret].Owners)["uid"]);
+        Assert.Equal(_live[_widget].Text("metadata", "uid"), (string?)Assert.Single(_live[_secret].Owners)["uid"]);
     }
 
     [Fact]
@@ -353,7 +349,7 @@ public sealed class ObjectRestoreTests : IDisposable
         await RunAsync([.. plan, new(ObjectRestoreAction.Create, policy, null, null) { Wave = plan[^1].Wave + 1 }]);
 
         Assert.True(isInForce);
-        Assert.Equal("new-w", (string?)Assert.Single(_live[_secret].Owners)["uid"]);
+        Assert.Equal(_live[_widget].Text("metadata", "uid"), (string?)Assert.Single(_live[_secret].Owners)["uid"]);
     }
 
     [Fact]

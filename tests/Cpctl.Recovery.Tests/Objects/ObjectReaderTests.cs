@@ -25,7 +25,7 @@ public sealed class ObjectReaderTests
         string expected
     )
     {
-        using var server = new ObjectServer(
+        var server = new ObjectServer(
             Sample.Object("Namespace shop"),
             Sample.Object("Namespace other"),
             Sample.Object("ConfigMap shop/a"),
@@ -56,13 +56,13 @@ public sealed class ObjectReaderTests
     public async Task Changes_LabelRemovedOrOnlyStatusChanged_AreAChangeAndNone()
     {
         const string Web = "labels: {app: web}";
-        using var before = new ObjectServer(
+        var before = new ObjectServer(
             Sample.Object("Pod shop/gone", metadata: Web),
             Sample.Object("Pod shop/other"),
             Sample.Object("Pod shop/relabelled", metadata: Web),
             Sample.Object("Pod shop/same", "status: {phase: Pending}", $"{Web}, resourceVersion: '1'")
         );
-        using var after = new ObjectServer(
+        var after = new ObjectServer(
             Sample.Object("Pod shop/new", metadata: Web),
             Sample.Object("Pod shop/relabelled"),
             Sample.Object("Pod shop/same", "status: {phase: Running}", $"{Web}, resourceVersion: '2'")
@@ -79,8 +79,8 @@ public sealed class ObjectReaderTests
     [Fact]
     public async Task Changes_AKindCantBeListed_ItsObjectsAreNotCalledDeleted()
     {
-        using var before = new ObjectServer(Sample.Object("Secret shop/key"));
-        using var after = new ObjectServer
+        var before = new ObjectServer(Sample.Object("Secret shop/key"));
+        var after = new ObjectServer
         {
             Refuse = (_, path, _) => path == "/api/v1/secrets" ? (HttpStatusCode.InternalServerError, "no key") : null,
         };

@@ -1,24 +1,20 @@
 using System.Net;
 using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
-using System.Web;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.KubeClient.Access;
-using Cpctl.KubeClient.Http;
+using Cpctl.ApiModel;
+using Cpctl.KubeClient;
 using Cpctl.Recovery.Objects;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Cpctl.Recovery.Tests.Objects;
 
-/// <summary>An API server with discovery, lists of two objects a page, and the writes of a restore.</summary>
-internal sealed class ObjectServer : HttpMessageHandler
+/// <summary>Serves the kinds of <see cref="Sample"/> in lists of two objects a page, and records the writes of a restore.</summary>
+internal sealed class ObjectServer : ModelApi
 {
-    private readonly SortedDictionary<string, ApiObject> _objects = new(StringComparer.Ordinal);
-    private readonly Lock _lock = new();
-
     public ObjectServer(params ApiObject[] objects)
     {
+        foreach (var kind in Sample.Kinds)
+            Serve(kind.Group, kind.Kind, kind.Plural, kind.IsNamespaced);
         foreach (var obj in objects)
             Put(obj);
     }
@@ -29,50 +25,35 @@ internal sealed class ObjectServer : HttpMessageHandler
     /// <summary>Gets method, path and body of each request; a result is the status and message of its refusal.</summary>
     public Func<string, string, JsonObject?, (HttpStatusCode, string)?> Refuse { get; set; } = (_, _, _) => null;
 
-    /// <summary>Changes each object that is created or replaced, as admission does.</summary>
+    /// <summary>Changes each object that is created or replaced, as admission or a controller does.</summary>
     public Action<ApiObject> Admit { get; set; } = _ => { };
 
     /// <summary>A path whose answers are cut off.</summary>
     public string? Garbled { get; set; }
 
-    public ApiObject this[ApiObject obj] => _objects[obj.Path];
-
-    public void Put(ApiObject obj) => _objects[obj.Path] = obj.Copy();
-
-    public KubernetesClient Connect() =>
-        new(
-            new ClusterConnectionConfig { Endpoints = [new Uri("https://api.test")] },
-            TimeProvider.System,
-            NullLogger.Instance,
-            new KubernetesClientOptions { Handler = this }
-        );
-
-    protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
-    {
-        var body = request.Content is null ? null : StrictJson.ParseObject(await request.Content.ReadAsByteArrayAsync(cancellationToken));
-        var (method, path) = (request.Method.Method, request.RequestUri!.AbsolutePath);
-        var query = HttpUtility.ParseQueryString(request.RequestUri.Query);
-        var only = query["fieldSelector"]?.Split('=') is ["metadata.name", var chosen] ? chosen : null;
-        lock (_lock)
+    public ApiObject this[ApiObject obj] =>
+        obj with
         {
-            if (Refuse(method, only is null ? path : $"{path}/{only}", body) is var (status, message))
-                return Failure(status, "Invalid", message);
-            if (path == Garbled)
-                return new(HttpStatusCode.OK) { Content = new StringContent("{\"metadata\":") };
-            if (body is not null)
-                return Write(method, path, body, query["fieldManager"]);
-            return
-                (
-                    Discovery(path, query["labelSelector"])
-                    ?? List(path, query["labelSelector"], query["continue"], only)
-                    ?? _objects.GetValueOrDefault(path)?.Json
-                )
-                    is { } found
-                ? Answer(HttpStatusCode.OK, found)
-                : Failure(HttpStatusCode.NotFound, "NotFound", "not found");
-        }
+            Json = Find(obj.Kind.Plural, obj.Name.Namespace, obj.Name.Name) ?? throw new KeyNotFoundException(obj.Path),
+        };
+
+    public void Put(ApiObject obj) => Put(obj.Kind.Plural, obj.Copy().Json);
+
+    protected override HttpResponseMessage Answer(ApiCall call)
+    {
+        var body = call.Body.Length == 0 ? null : StrictJson.ParseObject(call.Body);
+        if (Refuse(call.Method, call.Selector.Name is { } only ? $"{call.Path}/{only}" : call.Path, body) is var (status, message))
+            throw new KubernetesApiException(status, "Invalid", message);
+        if (call.Path == Garbled)
+            return ApiCall.Answer("{\"metadata\":"u8.ToArray());
+        if (body is not null)
+            return Write(call);
+
+        call.Query["limit"] = "2";
+        return Discovery(call.Path, call.Query["labelSelector"]) is { } found ? ApiCall.Answer(found) : base.Answer(call);
     }
 
+    /// <summary>The model's own discovery has neither APIServices nor subresources.</summary>
     private static JsonObject? Discovery(string path, string? selector)
     {
         var builtIn = Sample.Kinds.Where(kind => !kind.IsCustom && kind.Id != ObjectKind.ApiServices).ToList();
@@ -92,74 +73,19 @@ internal sealed class ObjectServer : HttpMessageHandler
         return resources.Count == 0 ? null : Yaml.Read($"resources: [{string.Join(", ", resources)}]")!.AsObject();
     }
 
-    private static ObjectKind? KindAt(string path) =>
-        Sample.Kinds.FirstOrDefault(kind =>
-            kind.Path(null) == Regex.Replace(path, "/namespaces/[^/]+/", "/", RegexOptions.None, TimeSpan.FromSeconds(1))
-        );
-
-    private JsonObject? List(string path, string? selector, string? page, string? only)
+    private HttpResponseMessage Write(ApiCall call)
     {
-        if (KindAt(path) is not { } kind)
-            return null;
-        var rest = _objects
-            .Values.Where(obj => obj.Kind == kind && (path == kind.Path(null) || path == kind.Path(obj.Name.Namespace)))
-            .Where(obj => selector?.Split('=') is not [var label, var value] || obj.Text("metadata", "labels", label) == value)
-            .Where(obj => string.CompareOrdinal(obj.Path, page) > 0 && (only is null || obj.Name.Name == only))
-            .ToList();
-        return new JsonObject
+        base.Answer(call).Dispose();
+        var obj = new ApiObject(Sample.Kinds.Single(kind => kind.Plural == call.Plural), Find(call.Plural!, call.Namespace, call.Name!)!);
+        if (call.Verb != "patch")
         {
-            ["metadata"] = new JsonObject { ["continue"] = rest.Count > 2 ? rest[1].Path : null },
-            ["items"] = new JsonArray([.. rest.Take(2).Select(obj => obj.Json.DeepClone())]),
-        };
-    }
-
-    private HttpResponseMessage Write(string method, string path, JsonObject body, string? manager)
-    {
-        var isStatus = path.EndsWith("/status", StringComparison.Ordinal);
-        var obj = method == "POST" ? new ApiObject(KindAt(path)!, body) : _objects[isStatus ? path[..path.LastIndexOf('/')] : path];
-        if (method == "POST" && _objects.ContainsKey(obj.Path))
-            return Failure(HttpStatusCode.Conflict, "AlreadyExists", "already exists");
-        if (method == "PATCH")
-        {
-            Merge(obj.Json, body, []);
-        }
-        else
-        {
-            obj = obj with { Json = body };
-            obj.Metadata["uid"] ??= $"new-{obj.Name.Name}";
-            obj.Metadata["managedFields"] = new JsonArray(new JsonObject { ["manager"] = manager });
+            // The model records only the managers that apply.
+            obj.Metadata["managedFields"] = new JsonArray(new JsonObject { ["manager"] = call.Query["fieldManager"] });
             Admit(obj);
+            Put(obj);
         }
 
-        Put(obj);
-        Writes.Add($"{method} {obj.Name}");
-        return Answer(HttpStatusCode.OK, obj.Json);
+        Writes.Add($"{call.Method} {obj.Name}");
+        return ApiCall.Answer(this[obj].Json);
     }
-
-    private static void Merge(JsonObject target, JsonNode? patch, string[] path)
-    {
-        if (patch is not JsonObject fields)
-        {
-            ObjectJson.Set(target, path, patch);
-            return;
-        }
-
-        foreach (var (name, value) in fields)
-            Merge(target, value, [.. path, name]);
-    }
-
-    private static HttpResponseMessage Failure(HttpStatusCode status, string reason, string message) =>
-        Answer(
-            status,
-            new JsonObject
-            {
-                ["kind"] = "Status",
-                ["reason"] = reason,
-                ["message"] = message,
-                ["code"] = (int)status,
-            }
-        );
-
-    private static HttpResponseMessage Answer(HttpStatusCode status, JsonObject body) =>
-        new(status) { Content = new ByteArrayContent(StrictJson.ToUtf8(body)) };
 }

@@ -33,7 +33,7 @@ public sealed class UnreadableObjectTests
         );
         await cluster.StoreAsync(cluster.Writer("cp1"));
         using var bundle = await cluster.OpenAsync(revision);
-        using var server = new ObjectServer([Sample.WidgetDefinition, .. objects.Select(one => Sample.Object(one.Name))]);
+        var server = new ObjectServer([Sample.WidgetDefinition, .. objects.Select(one => Sample.Object(one.Name))]);
         var asked = new List<string>();
         server.Refuse = (_, path, _) =>
         {

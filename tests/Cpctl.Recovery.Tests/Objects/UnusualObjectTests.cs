@@ -22,7 +22,7 @@ public sealed class UnusualObjectTests
         var spec = new string('[', depth) + value + new string(']', depth);
         var widget = Sample.Object("Widget shop/w", "items: 1, status: [null]");
         widget.Json["spec"] = StrictJson.ParseObject(Encoding.UTF8.GetBytes($"{{\"spec\":{spec}}}"))["spec"]!.DeepClone();
-        using var server = new ObjectServer(Sample.WidgetDefinition);
+        var server = new ObjectServer(Sample.WidgetDefinition);
         using var client = server.Connect();
         var found = new List<ApiObject>();
 
@@ -41,7 +41,7 @@ public sealed class UnusualObjectTests
     {
         var partial = Sample.Object("Secret shop/key");
         (partial.Json["apiVersion"], partial.Json["kind"]) = ("meta.k8s.io/v1", "PartialObjectMetadata");
-        using var server = new ObjectServer(partial);
+        var server = new ObjectServer(partial);
         using var client = server.Connect();
         var found = new List<ApiObject>();
 
