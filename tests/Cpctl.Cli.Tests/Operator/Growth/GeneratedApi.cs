@@ -1,151 +1,102 @@
-using System.Globalization;
-using System.Net;
-using System.Text;
+using System.IO.Pipelines;
 using System.Text.Json.Nodes;
-using System.Web;
+using Cpctl.ApiModel;
 
 namespace Cpctl.Cli.Tests.Operator.Growth;
 
-/// <summary>
-/// An API server behind the real client, with pages, selectors and watches, that counts what it hands out. It validates nothing and knows
-/// no conflicts. For one thread.
-/// </summary>
-internal sealed class GeneratedApi : HttpMessageHandler
+/// <summary>Counts what the API hands out, and delivers watch events without leaving <see cref="OneThread"/>.</summary>
+internal sealed class GeneratedApi(TimeProvider time) : ModelApi(time)
 {
-    private readonly Dictionary<(string Plural, string? Namespace, string Name), GeneratedObject> _objects = [];
-    private readonly List<(string Plural, Func<GeneratedObject, bool> Selects, WatchBody Body)> _watches = [];
-    private long _version;
-
     public ApiTraffic Traffic { get; set; } = new();
 
-    /// <summary>Is called with the plural and the content of each object that the operator writes, and may change it.</summary>
-    public Action<string, JsonObject>? Admit { get; set; }
+    /// <summary>Is called with the plural and the name of each object that the operator has written.</summary>
+    public Action<string, string>? Written { get; set; }
 
     /// <summary>The cost of answering requests, which is subtracted from the client's because both share a thread.</summary>
     public Cost Cost { get; private set; }
 
-    public JsonObject Get(string plural, string name) => _objects[(plural, null, name)].Json();
+    protected override PipeScheduler Watchers { get; } = new InlineScheduler();
 
-    public GeneratedObject Put(GeneratedObject changed)
+    public JsonObject Get(string plural, string name) => Find(plural, null, name)!;
+
+    public void Put(GeneratedObject changed)
     {
-        changed = changed with { Version = ++_version };
-        _objects[(changed.Plural, changed.Namespace, changed.Name)] = changed;
-        foreach (var (plural, selects, body) in _watches)
-        {
-            if (plural == changed.Plural && body.CanRead && selects(changed))
-                Tell(body, changed);
-        }
-
-        return changed;
+        var json = changed.Make();
+        var metadata = json["metadata"] ??= new JsonObject();
+        metadata["name"] = changed.Name;
+        if (changed.Namespace is not null)
+            metadata["namespace"] = changed.Namespace;
+        if (changed.IsForeign)
+            metadata["uid"] = $"foreign-uid-{changed.Name}";
+        Put(changed.Plural, json);
     }
 
-    protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
+    /// <summary>Drops the history of changes. Call it only while all watches are open.</summary>
+    public void Compact() => Store.Compact(Store.Revision);
+
+    /// <summary>Returns the process's live bytes, without the API's history and its cache of parsed objects.</summary>
+    public long MeasureMemory()
+    {
+        Compact();
+        DropParsed();
+        return GC.GetTotalMemory(forceFullCollection: true);
+    }
+
+    protected override HttpResponseMessage Answer(ApiCall call)
     {
         var before = Cost.SoFar;
         Traffic.Requests++;
-        var answer = Answer(request);
-        Cost += Cost.SoFar - before;
-        return Task.FromResult(answer);
-    }
-
-    private static HttpResponseMessage Ok(string json) => new(HttpStatusCode.OK) { Content = new StringContent(json) };
-
-    private static HttpResponseMessage Refuse(HttpStatusCode code, string reason) =>
-        new(code) { Content = new StringContent($$"""{"kind":"Status","reason":"{{reason}}","message":"{{reason}}"}""") };
-
-    private static JsonObject Merge(JsonObject target, JsonObject patch)
-    {
-        foreach (var (key, value) in patch)
+        try
         {
-            if (value is null)
-                target.Remove(key);
-            else if (value is JsonObject inner)
-                Merge((target[key] ??= new JsonObject()).AsObject(), inner);
-            else
-                target[key] = value.DeepClone();
+            if (call.Path == "/version")
+                return ApiCall.Answer(new JsonObject { ["gitVersion"] = GeneratedCluster.Version });
+
+            var answer = base.Answer(call);
+            if (call.Verb != "watch")
+                Count(answer.Content.ReadAsByteArrayAsync().GetAwaiter().GetResult());
+            if (call.Verb == "list")
+                Traffic.Pages.Add((call.Plural!, call.Listed));
+            if (call.Verb is "get" or "list" or "watch")
+                return answer;
+
+            Traffic.Writes.Add(call.Plural!);
+            Written?.Invoke(call.Plural!, call.Name!);
+            return answer;
         }
-
-        return target;
-    }
-
-    private HttpResponseMessage Answer(HttpRequestMessage request)
-    {
-        string[] path =
-        [
-            .. request.RequestUri!.AbsolutePath.Split('/', StringSplitOptions.RemoveEmptyEntries).Select(Uri.UnescapeDataString),
-        ];
-        if (path is ["version"])
-            return Ok($$"""{"gitVersion":"{{GeneratedCluster.Version}}"}""");
-
-        string[] rest = [.. path.Skip(path[0] == "api" ? 2 : 3)];
-        var ns = rest is ["namespaces", var named, _, ..] ? named : null;
-        if (rest[(ns is null ? 0 : 2)..] is not [var plural, .. var names])
-            return Refuse(HttpStatusCode.NotFound, "NotFound");
-
-        if (request.Method != HttpMethod.Get)
-            return Write(request, plural, ns, names.FirstOrDefault());
-
-        if (names is not [var name, ..])
-            return ListOrWatch(request.RequestUri, plural, ns);
-
-        if (!_objects.TryGetValue((plural, ns, name), out var found))
-            return Refuse(HttpStatusCode.NotFound, "NotFound");
-
-        return $"{request.Headers.Accept}".Contains("PartialObjectMetadata", StringComparison.Ordinal)
-            ? Ok(Send(found with { Make = () => new JsonObject { ["metadata"] = found.Make()["metadata"]?.DeepClone() } }))
-            : Ok(Send(found));
-    }
-
-    private HttpResponseMessage Write(HttpRequestMessage request, string plural, string? ns, string? name)
-    {
-        var body = JsonNode.Parse(request.Content!.ReadAsStream())!.AsObject();
-        name ??= (string?)body["metadata"]!["name"] ?? $"generated-{_version}";
-        var before = _objects.GetValueOrDefault((plural, ns, name));
-        if (request.Method == HttpMethod.Post && before is not null)
-            return Refuse(HttpStatusCode.Conflict, "AlreadyExists");
-
-        Traffic.Writes.Add(plural);
-        var content = request.Method == HttpMethod.Patch ? Merge(before?.Make() ?? [], body) : body;
-        Admit?.Invoke(plural, content);
-        var stored = content.ToJsonString();
-        return Ok(Send(Put(new GeneratedObject(plural, ns, name, () => JsonNode.Parse(stored)!.AsObject()))));
-    }
-
-    private HttpResponseMessage ListOrWatch(Uri address, string plural, string? ns)
-    {
-        var query = HttpUtility.ParseQueryString(address.Query);
-        long? Number(string name) => query[name] is { } text ? long.Parse(text, CultureInfo.InvariantCulture) : null;
-        bool Selects(GeneratedObject one) => one.IsSelected(ns, query["labelSelector"], query["fieldSelector"]);
-        var all = _objects.Values.Where(one => one.Plural == plural);
-        if (query["watch"] is not null)
+        finally
         {
-            var (body, since) = (new WatchBody(), Number("resourceVersion"));
-            foreach (var missed in all.Where(one => one.Version > since && Selects(one)).OrderBy(one => one.Version))
-                Tell(body, missed);
-
-            _watches.RemoveAll(watch => !watch.Body.CanRead);
-            _watches.Add((plural, Selects, body));
-            return new HttpResponseMessage(HttpStatusCode.OK) { Content = new StreamContent(body) };
+            Cost += Cost.SoFar - before;
         }
-
-        var selected = all.Where(Selects).OrderBy(one => $"{one.Namespace}/{one.Name}", StringComparer.Ordinal).ToList();
-        var from = (int)(Number("continue") ?? 0);
-        var page = selected.Skip(from).Take((int)(Number("limit") ?? int.MaxValue)).ToList();
-        var next = from + page.Count < selected.Count ? $"{from + page.Count}" : "";
-        Traffic.Pages.Add((plural, page.Count));
-
-        // Interpolation would leave buffers of this size in the shared pool, where they count as the operator's memory.
-        var list = new StringBuilder($$"""{"metadata":{"resourceVersion":"{{_version}}","continue":"{{next}}"},"items":[""");
-        return Ok(list.AppendJoin(',', page.Select(Send)).Append("]}").ToString());
     }
 
-    private void Tell(WatchBody body, GeneratedObject changed) => body.Tell($$"""{"type":"MODIFIED","object":{{Send(changed)}}}""");
-
-    private string Send(GeneratedObject one)
+    protected override bool Delivers(byte[] line)
     {
-        var json = one.Json().ToJsonString();
+        Count(line);
+        return true;
+    }
+
+    private void DropParsed()
+    {
+        foreach (var value in Store.Range("/"))
+            value.Parsed = null;
+    }
+
+    private void Count(ReadOnlySpan<byte> json)
+    {
         Traffic.Bytes += json.Length;
-        Traffic.Foreign += one.IsForeign ? 1 : 0;
-        return json;
+        Traffic.Foreign += json.Count("foreign-uid-"u8);
     }
+
+    private sealed class InlineScheduler : PipeScheduler
+    {
+        public override void Schedule(Action<object?> action, object? state) => OneThread.Inline(() => action(state));
+    }
+}
+
+/// <summary>An object that a node or an application writes.</summary>
+/// <param name="Make">Returns its content, anew each time.</param>
+internal sealed record GeneratedObject(string Plural, string? Namespace, string Name, Func<JsonObject> Make)
+{
+    /// <summary>Whether the object is irrelevant to cpctl, such as a node's lease or an application's data.</summary>
+    public bool IsForeign { get; init; }
 }

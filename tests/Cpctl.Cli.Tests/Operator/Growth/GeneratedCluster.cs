@@ -97,7 +97,7 @@ internal sealed class GeneratedCluster(GeneratedApi api, int workers, TimeProvid
         [
             .. Due(Leases, KubeletRenews).Select(Lease),
             .. Due(Nodes, AgentReports).Select(node => Heartbeat?.Invoke(node) ?? Report(node)),
-            .. Due(Nodes, KubeletReports).Select(node => KubeNode(node)),
+            .. Due(Nodes, KubeletReports).Select(KubeletReport),
         ];
 
         IEnumerable<int> Due(int count, TimeSpan interval)
@@ -161,6 +161,14 @@ internal sealed class GeneratedCluster(GeneratedApi api, int workers, TimeProvid
 
     public static JsonObject Json<T>(ResourceType<T> type, T one)
         where T : class, IKubeObject => JsonSerializer.SerializeToNode(one, type.Json)!.AsObject();
+
+    /// <summary>A kubelet writes only its Node's status, so a cordon stays.</summary>
+    private GeneratedObject KubeletReport(int node) => new("nodes", null, NameOf(node), () =>
+        {
+            var stored = api.Get("nodes", NameOf(node));
+            stored["status"] = KubeNode(node).Make()["status"]!.DeepClone();
+            return stored;
+        });
 
     private CertificateStatus Certificate(int node, int number) =>
         new()

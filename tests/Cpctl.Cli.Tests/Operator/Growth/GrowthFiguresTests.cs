@@ -41,12 +41,12 @@ public sealed class GrowthFiguresTests(ITestOutputHelper output)
     private static string Measure(int workers)
     {
         using var simulated = new SimulatedOperator(workers);
-        var empty = GC.GetTotalMemory(forceFullCollection: true);
+        var empty = simulated.Api.MeasureMemory();
         var start = simulated.Start();
         simulated.Pass(TimeSpan.FromMinutes(1));
-        var filled = GC.GetTotalMemory(forceFullCollection: true);
+        var filled = simulated.Api.MeasureMemory();
         var rest = simulated.Pass(TimeSpan.FromMinutes(Minutes));
-        var retained = GC.GetTotalMemory(forceFullCollection: true);
+        var retained = simulated.Api.MeasureMemory();
 
         Assert.Empty(simulated.Failures);
         Assert.True(retained - filled < MiB, $"{retained - filled} bytes more after {Minutes} minutes");

@@ -116,7 +116,7 @@ internal sealed class JoiningWorkers(SimulatedOperator simulated, int count)
                         ),
                         $"cpctl:agent:{name}",
                         LeafCatalog.WorkersGroup,
-                        $"cpctl:node:uid-of-{name}"
+                        $"cpctl:node:{simulated.Api.Get("controlplanenodes", name)["metadata"]!["uid"]}"
                     )
                 ),
             2 * TicksPerStep => [simulated.Cluster.KubeNode(node, isNew: true)],

@@ -5,7 +5,6 @@ using Cpctl.Cli.Operator;
 using Cpctl.Cli.Services;
 using Cpctl.Cli.Terminal;
 using Cpctl.Cluster.Status;
-using Cpctl.KubeClient.Access;
 using Cpctl.KubeClient.Http;
 using Cpctl.KubeClient.Runtime;
 using Cpctl.NodeLocal;
@@ -46,12 +45,8 @@ internal sealed class SimulatedOperator : IDisposable
         var signers = SignerSet.Create(new PkiSettings { Endpoint = GeneratedCluster.Endpoint }, _time);
         signers.Save(_node.Paths);
         _identity = new NodeIdentity("cp1", "198.18.0.1", NodeRole.ControlPlane, signers.ClusterId, GeneratedCluster.Endpoint);
-        _client = new KubernetesClient(
-            new ClusterConnectionConfig { Endpoints = [new Uri("https://generated")] },
-            _time,
-            NullLogger.Instance,
-            new KubernetesClientOptions { Handler = Api }
-        );
+        Api = new GeneratedApi(_time);
+        _client = Api.Connect();
         _declared = new DeclaredClient(_client, () => _caller.Value);
         Cluster = new GeneratedCluster(Api, workers, _time);
         CountReconciles();
@@ -63,7 +58,7 @@ internal sealed class SimulatedOperator : IDisposable
         Cluster.Populate();
     }
 
-    public GeneratedApi Api { get; } = new();
+    public GeneratedApi Api { get; }
 
     public GeneratedCluster Cluster { get; }
 
@@ -87,6 +82,7 @@ internal sealed class SimulatedOperator : IDisposable
         {
             for (var passed = TimeSpan.Zero; passed < span; passed += GeneratedCluster.Tick)
             {
+                Api.Compact();
                 Spend(() => _time.Advance(GeneratedCluster.Tick));
                 foreach (var write in Cluster.NextWrites().Concat(more?.Invoke() ?? []))
                 {

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
@@ -70,7 +69,7 @@ internal sealed class UpdatingWorkers(SimulatedOperator simulated, int maxUnavai
             simulated.Api.Put(Write(node));
         }
 
-        simulated.Api.Admit = Admit;
+        simulated.Api.Written = CheckDrains;
         simulated.Cluster.Heartbeat = number =>
         {
             var report = simulated.Cluster.Report(number);
@@ -80,18 +79,16 @@ internal sealed class UpdatingWorkers(SimulatedOperator simulated, int maxUnavai
         };
     }
 
-    /// <summary>Counts a node's generations, as the API server does, and checks that no more nodes are drained than allowed.</summary>
-    private void Admit(string plural, JsonObject node)
+    /// <summary>Checks that no more nodes are drained than allowed.</summary>
+    private void CheckDrains(string plural, string name)
     {
         if (plural != Plural)
             return;
 
-        var metadata = node["metadata"]!;
-        metadata["generation"] = (long)metadata["generation"]! + 1;
-        if (node["spec"]!["drain"] is null)
-            _drained.Remove((string)metadata["name"]!);
+        if (Read(name).Spec.Drain is null)
+            _drained.Remove(name);
         else
-            _drained.Add((string)metadata["name"]!);
+            _drained.Add(name);
         Assert.InRange(_drained.Count, 0, maxUnavailable);
     }
 
