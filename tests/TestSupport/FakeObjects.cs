@@ -1,24 +1,17 @@
-using System.Net;
 using System.Text.Json.Nodes;
+using Cpctl.ApiModel;
 using Cpctl.KubeClient;
+using Cpctl.KubeClient.Http;
 
 namespace Cpctl.TestSupport;
 
-/// <summary>An API server of objects of any kind. A CustomResourceDefinition makes its kind known, but only to who asks anew.</summary>
-internal sealed class FakeObjects : IDynamicClient
+/// <summary>A dynamic client of its own <see cref="ModelApi"/>, which records and refuses writes.</summary>
+internal sealed class FakeObjects : ModelApi, IDynamicClient
 {
-    private readonly Dictionary<string, JsonObject> _objects = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, List<JsonObject>> _kinds = new(StringComparer.Ordinal);
-    private int _uid;
+    private readonly SortedDictionary<string, ApiCall> _written = new(StringComparer.Ordinal);
+    private readonly KubernetesClient _client;
 
-    public FakeObjects()
-    {
-        Serve("/api/v1", "Namespace", "namespaces", isNamespaced: false);
-        Serve("/api/v1", "ConfigMap", "configmaps");
-        Serve("/api/v1", "PersistentVolumeClaim", "persistentvolumeclaims");
-        Serve("/apis/apps/v1", "Deployment", "deployments");
-        Serve("/apis/apiextensions.k8s.io/v1", "CustomResourceDefinition", "customresourcedefinitions", isNamespaced: false);
-    }
+    public FakeObjects() => _client = Connect();
 
     /// <summary>Every write that was tried, as "verb path", with an exclamation mark when it takes over fields.</summary>
     public List<string> Writes { get; } = [];
@@ -26,55 +19,38 @@ internal sealed class FakeObjects : IDynamicClient
     /// <summary>Consulted before each write, with what <see cref="Writes"/> says of it: what it returns is thrown.</summary>
     public Func<string, Exception?> Refuse { get; set; } = _ => null;
 
-    public IEnumerable<string> Paths => _objects.Keys.Order(StringComparer.Ordinal);
+    public IEnumerable<string> Paths => _written.Keys.Where(path => Find(_written[path]) is not null);
 
-    public JsonObject this[string path] => _objects[path];
+    public JsonObject this[string path] => Find(_written[path])!;
 
-    public void Serve(string root, string kind, string plural, bool isNamespaced = true)
+    /// <summary>Sets or removes a label, as if another client had done so.</summary>
+    public void Label(string path, string name, string? value)
     {
-        if (!_kinds.TryGetValue(root, out var kinds))
-            _kinds[root] = kinds = [];
-        kinds.Add(
-            new JsonObject
-            {
-                ["name"] = plural,
-                ["kind"] = kind,
-                ["namespaced"] = isNamespaced,
-            }
-        );
+        var item = this[path];
+        JsonFields.Merge(item["metadata"]!["labels"]!.AsObject(), new() { [name] = value });
+        Put(_written[path].Plural!, item);
     }
 
-    public Task<JsonObject?> TryGetAsync(string path, CancellationToken cancellationToken) =>
-        Task.FromResult(
-            _kinds.TryGetValue(path, out var kinds)
-                ? new JsonObject { ["resources"] = new JsonArray([.. kinds.Select(kind => kind.DeepClone())]) }
-                : _objects.GetValueOrDefault(path)?.DeepClone().AsObject()
-        );
+    public Task<JsonObject?> TryGetAsync(string path, CancellationToken cancellationToken) => _client.TryGetAsync(path, cancellationToken);
 
-    public Task<JsonObject> ApplyAsync(string path, JsonObject obj, string fieldManager, bool force, CancellationToken cancellationToken)
+    public Task<JsonObject> ApplyAsync(string path, JsonObject obj, string fieldManager, bool force, CancellationToken cancellationToken) =>
+        Ask($"apply{(force ? "!" : "")} {path}").ApplyAsync(path, obj, fieldManager, force, cancellationToken);
+
+    public Task<bool> DeleteAsync(string path, string uid, CancellationToken cancellationToken) =>
+        Ask($"delete {path}").DeleteAsync(path, uid, cancellationToken);
+
+    protected override HttpResponseMessage Answer(ApiCall call)
     {
-        Ask($"apply{(force ? "!" : "")} {path}");
-        var stored = obj.DeepClone().AsObject();
-        stored["metadata"]!["uid"] = _objects.GetValueOrDefault(path)?["metadata"]!["uid"]!.DeepClone() ?? $"uid-{++_uid}";
-        stored["metadata"]!["managedFields"] = new JsonArray(new JsonObject { ["manager"] = fieldManager, ["operation"] = "Apply" });
-        _objects[path] = stored;
-        if ((string?)obj["kind"] == "CustomResourceDefinition" && obj["spec"] is { } spec)
-            Serve($"/apis/{spec["group"]}/v1", (string)spec["names"]!["kind"]!, (string)spec["names"]!["plural"]!);
-        return Task.FromResult(stored);
+        if (call.Verb == "patch")
+            _written[call.Path] = call;
+        return base.Answer(call);
     }
 
-    public Task<bool> DeleteAsync(string path, string uid, CancellationToken cancellationToken)
-    {
-        Ask($"delete {path}");
-        return (string?)_objects.GetValueOrDefault(path)?["metadata"]!["uid"] == uid
-            ? Task.FromResult(_objects.Remove(path))
-            : throw new KubernetesApiException(HttpStatusCode.Conflict, "Conflict", "the UID in the precondition does not match");
-    }
+    private JsonObject? Find(ApiCall call) => Find(call.Plural!, call.Namespace, call.Name!);
 
-    private void Ask(string write)
+    private KubernetesClient Ask(string write)
     {
         Writes.Add(write);
-        if (Refuse(write) is { } refusal)
-            throw refusal;
+        return Refuse(write) is { } refusal ? throw refusal : _client;
     }
 }

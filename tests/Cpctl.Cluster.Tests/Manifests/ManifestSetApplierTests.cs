@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json.Nodes;
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Cluster.Manifests;
 using Cpctl.Cluster.Status;
@@ -16,7 +17,11 @@ public class ManifestSetApplierTests
         apiVersion: apiextensions.k8s.io/v1
         kind: CustomResourceDefinition
         metadata: {name: widgets.example.org}
-        spec: {group: example.org, names: {kind: Widget, plural: widgets}}
+        spec:
+          group: example.org
+          scope: Namespaced
+          names: {kind: Widget, plural: widgets}
+          versions: [{name: v1, served: true, storage: true}]
         """;
 
     private const string Widget = "{apiVersion: example.org/v1, kind: Widget, metadata: {name: w}}";
@@ -52,7 +57,7 @@ public class ManifestSetApplierTests
     public async Task Run_UnknownKind_IsAppliedOnceItIsKnown()
     {
         var before = await RunAsync(Set("a", Widget, Map("one")));
-        _objects.Serve("/apis/example.org/v1", "Widget", "widgets");
+        _objects.Put(ResourceTypes.Definitions.Plural, Yaml.Read(Definition)!.AsObject());
         var after = await RunAsync(Set("a", Widget, Map("one")));
 
         Assert.Equal(1, before.Applied);
@@ -215,7 +220,7 @@ public class ManifestSetApplierTests
 
         // A person decided.
         foreach (var path in _objects.Paths)
-            _objects[path]["metadata"]!["labels"]!.AsObject().Remove(ManifestApplyPreparer.Label);
+            _objects.Label(path, ManifestApplyPreparer.Label, null);
         Assert.Empty((await RunAsync()).Kept);
         Assert.Empty(Inventory.Objects);
     }
@@ -224,7 +229,7 @@ public class ManifestSetApplierTests
     public async Task Run_ObjectThatARecoveryHasRelaxed_IsLeftAloneWithoutAProblem()
     {
         await RunAsync(Set("a", Map("one")));
-        _objects[One]["metadata"]!["labels"]!["cpctl.dev/relaxed"] = "1";
+        _objects.Label(One, "cpctl.dev/relaxed", "1");
         _objects.Refuse = _ => new KubernetesApiException(HttpStatusCode.Conflict, "Conflict", "Apply failed with 1 conflict");
 
         Assert.Empty((await RunAsync(Set("a", Map("one")))).Problems);

@@ -198,7 +198,6 @@ public sealed class ManifestPreviewerTests
         _api.Put(ResourceTypes.ConfigMaps, new() { Metadata = { Name = "net", Namespace = "cpctl-system" }, Data = data });
         var map = new JsonObject { ["metadata"] = new JsonObject() };
         await _objects.ApplyAsync("/api/v1/namespaces/cpctl-system/configmaps/net", map, "kubectl", force: false, cancellationToken);
-        _objects.Serve("/apis/apps/v1", "DaemonSet", "daemonsets");
         var kubeProxy = KubeProxyManifests.Render(spec, new KubeProxyRenderInputs("api:6443", "", [spec.Version], []));
         await new ManifestSetApplier(_api, _objects).RunAsync(
             [
