@@ -84,10 +84,10 @@ public sealed class OverviewServerTests : IAsyncLifetime
 
         Assert.All(tabs, snapshot => Assert.Equal(1000, snapshot["picture"]!["pools"]![0]!["workers"]!.AsArray().Count));
 
-        // One list checks the user's rights, and one begins the watch.
+        // One list checks the user's rights, and one begins the watch. That of the workers has three pages.
         Assert.Equal(
-            Enumerable.Repeat(2, 7),
-            requests.Where(one => one.StartsWith("list", StringComparison.Ordinal)).CountBy(one => one).Select(kind => kind.Value)
+            [2, 2, 2, 2, 2, 2, 4],
+            requests.Where(one => one.StartsWith("list", StringComparison.Ordinal)).CountBy(one => one).Select(kind => kind.Value).Order()
         );
         Assert.Empty(_api.Writes);
     }

@@ -14,6 +14,7 @@ internal static class TestPods
                 Uid = name,
                 OwnerReferences = owner is null ? null : [new OwnerReference { Kind = owner, Controller = true }],
             },
+            Spec = new PodSpec { NodeName = "w1" },
             Status = new PodStatus { Phase = phase },
         };
 }

@@ -27,14 +27,14 @@ public sealed class ControlPlaneRestorerTests : IDisposable
     [Fact]
     public async Task Ensure_ItWentWithItsDefinition_IsMadeAgainAsItWas()
     {
-        await DefineAsync(Made.AddMinutes(-1));
+        Define(Made.AddMinutes(-1));
         Put("v1.20.2");
         await EnsureAsync();
         await DeleteAsync();
         await EnsureAsync();
         Assert.Null(await FindAsync());
 
-        await DefineAsync(_time.GetUtcNow());
+        Define(_time.GetUtcNow());
         await EnsureAsync();
 
         var again = Assert.IsType<ControlPlane>(await FindAsync());
@@ -48,12 +48,12 @@ public sealed class ControlPlaneRestorerTests : IDisposable
     [InlineData("being deleted")]
     public async Task Ensure_ItIsNotThisNodesToMake_StaysAway(string how)
     {
-        await DefineAsync(Made.AddMinutes(-1));
+        Define(Made.AddMinutes(-1));
         Put("v1.20.2");
         await EnsureAsync();
         await DeleteAsync();
         if (how != "alone")
-            await DefineAsync(_time.GetUtcNow(), isDeleted: how == "being deleted");
+            Define(_time.GetUtcNow(), isDeleted: how == "being deleted");
         if (how == "long ago")
             _time.Advance(ControlPlaneDiskCopy.Fresh + TimeSpan.FromSeconds(1));
 
@@ -65,11 +65,11 @@ public sealed class ControlPlaneRestorerTests : IDisposable
     [Fact]
     public async Task Ensure_SomebodyMadeItAnewMeanwhile_StaysHis()
     {
-        await DefineAsync(Made.AddMinutes(-1));
+        Define(Made.AddMinutes(-1));
         Put("v1.20.2");
         await EnsureAsync();
         await DeleteAsync();
-        await DefineAsync(_time.GetUtcNow());
+        Define(_time.GetUtcNow());
 
         // Between this node's look and its write.
         var sut = new ControlPlaneRestorer(
@@ -103,13 +103,13 @@ public sealed class ControlPlaneRestorerTests : IDisposable
             }
         );
 
-    private async Task DefineAsync(DateTimeOffset at, bool isDeleted = false)
+    private void Define(DateTimeOffset at, bool isDeleted = false)
     {
         var definition = CrdCatalog.All.Single(one => (string?)one["spec"]!["names"]!["kind"] == "ControlPlane").DeepClone().AsObject();
         definition["metadata"]!["creationTimestamp"] = at.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
         if (isDeleted)
             definition["metadata"]!["deletionTimestamp"] = "2026-02-01T00:00:00Z";
-        await _api.ApplyAsync(definition, "test", TestContext.Current.CancellationToken);
+        _api.Put(ResourceTypes.Definitions.Plural, definition);
     }
 
     private Task<bool> DeleteAsync() =>

@@ -142,6 +142,10 @@ public sealed class ApiServerSmokeTestTests
         var server = new FakeKubernetes();
         server.Put(ResourceTypes.ControlPlanes, new ControlPlane { Metadata = new ObjectMeta { Name = ControlPlane.OnlyName } });
         server.Put(ResourceTypes.ControlPlaneNodes, new ControlPlaneNode { Metadata = new ObjectMeta { Name = "cp1" } });
+        server.Put(
+            ResourceTypes.Any("rbac.authorization.k8s.io", "v1", "clusterroles", isNamespaced: false),
+            new MetadataOnlyObject { Metadata = new() { Name = "cpctl:operators" } }
+        );
         return server;
     }
 

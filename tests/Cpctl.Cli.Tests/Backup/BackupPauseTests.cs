@@ -53,6 +53,7 @@ public sealed class BackupPauseTests : IDisposable
                 Metadata = new ObjectMeta { Name = ControlPlane.OnlyName },
                 Spec = new ControlPlaneSpec
                 {
+                    Version = "v1.30.0",
                     Backup = new BackupSpec
                     {
                         Paused = paused,

@@ -35,7 +35,11 @@ internal sealed class SimulatedRollout : IDisposable
             new ControlPlane
             {
                 Metadata = new ObjectMeta { Name = "cluster", Generation = generation },
-                Spec = new ControlPlaneSpec { Rollout = new RolloutSpec { Paused = paused } },
+                Spec = new ControlPlaneSpec
+                {
+                    Version = "v1.30.0",
+                    Rollout = new RolloutSpec { Paused = paused },
+                },
                 Status = new ControlPlaneStatus
                 {
                     ObservedGeneration = 1,

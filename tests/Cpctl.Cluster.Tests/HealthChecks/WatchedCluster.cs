@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
@@ -134,16 +135,21 @@ internal sealed class WatchedCluster
     }
 
     /// <param name="status">That of a ready pod if null.</param>
-    public void PutPod(string app, string node, PodStatus? status = null, bool isScheduled = true, bool isNew = false) =>
-        Api.Put(
-            ResourceTypes.Pods,
-            new Pod
-            {
-                Metadata = Metadata($"{app}-{node}", "app", app) with { CreationTimestamp = Time.GetUtcNow().AddDays(isNew ? 0 : -1) },
-                Spec = new() { NodeName = isScheduled ? node : null, HostNetwork = app == "kube-proxy" },
-                Status = status ?? new() { Conditions = [Condition("Ready", "True")] },
-            }
-        );
+    public void PutPod(string app, string node, PodStatus? status = null, bool isScheduled = true, bool isNew = false)
+    {
+        var pod = new Pod
+        {
+            Metadata = Metadata($"{app}-{node}", "app", app) with { CreationTimestamp = Time.GetUtcNow().AddDays(isNew ? 0 : -1) },
+            Spec = new() { NodeName = isScheduled ? node : null, HostNetwork = app == "kube-proxy" },
+            Status = status ?? new() { Conditions = [Condition("Ready", "True")] },
+        };
+
+        // cpctl selects pods by these two defaults of the API server.
+        var json = JsonSerializer.SerializeToNode(pod, ResourceTypes.Pods.Json)!.AsObject();
+        json["spec"]!["schedulerName"] = "default-scheduler";
+        json["status"]!["phase"] ??= isScheduled ? "Running" : "Pending";
+        Api.Put(ResourceTypes.Pods.Plural, json);
+    }
 
     public void Warn(ObjectReference about, string reason, string message, int count) =>
         Api.Put(
@@ -152,6 +158,7 @@ internal sealed class WatchedCluster
             {
                 Metadata = Metadata(reason, "a", "b"),
                 InvolvedObject = about,
+                Type = "Warning",
                 Reason = reason,
                 Message = message,
                 Count = count,

@@ -270,7 +270,8 @@ public sealed class OwnObjectsDeletedTests : IDisposable
     [Fact]
     public async Task Ensure_FlowControlIsTurnedOff_NothingIsMade()
     {
-        _api.Raw.Remove(FlowControl);
+        _api.Refuse = (_, path) =>
+            path == FlowControl ? new KubernetesApiException(HttpStatusCode.NotFound, "NotFound", "not served") : null;
         await EnsureAsync();
 
         Assert.DoesNotContain(_api.Applied, manifest => Name(manifest) == "FlowSchema cpctl");
@@ -387,6 +388,7 @@ public sealed class OwnObjectsDeletedTests : IDisposable
     public async Task Round_TheNamespaceStaysTerminating_SaysWhatHoldsItUntilItIsGone()
     {
         FailureTracker.Current = _failures;
+        ListRoles(DefaultRoles);
         _api.Raw[StuckNamespace.Path] = """
             {
               "metadata": { "deletionTimestamp": "2026-01-02T03:04:05Z" },

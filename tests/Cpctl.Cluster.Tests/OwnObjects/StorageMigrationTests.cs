@@ -62,7 +62,7 @@ public sealed class StorageMigrationTests
     [Fact]
     public async Task Ensure_OtherStorageVersion_EveryObjectIsStoredAgainAndThenTheListIsRight()
     {
-        await ApplyAsync("v1beta1", "v1alpha1 v1beta1");
+        Define("v1beta1", "v1alpha1 v1beta1");
         Put("a");
         Put("b");
 
@@ -84,10 +84,10 @@ public sealed class StorageMigrationTests
     [Fact]
     public async Task Ensure_DefinitionChangesMeanwhile_WaitsForTheNextLook()
     {
-        await ApplyAsync("v1beta1", "v1alpha1 v1beta1");
+        Define("v1beta1", "v1alpha1 v1beta1");
         Put("a");
 
-        await EnsureAsync(() => ApplyAsync("v1alpha1", "v1alpha1 v1beta1"));
+        await EnsureAsync(() => Define("v1alpha1", "v1alpha1 v1beta1"));
         Assert.Equal("v1alpha1 v1beta1", await StoredAsync());
 
         await EnsureAsync();
@@ -104,14 +104,14 @@ public sealed class StorageMigrationTests
             reads += verb == "get" && path == Definitions.Path(null, Pools) ? 1 : 0;
             return null;
         };
-        await ApplyAsync("v1beta1", "v1beta1");
+        Define("v1beta1", "v1beta1");
         await EnsureAsync();
         Assert.Equal(2, reads);
 
         await EnsureAsync();
         Assert.Equal(3, reads);
 
-        await ApplyAsync("v1beta1", "v1beta1");
+        Define("v1beta1", "v1beta1");
         await EnsureAsync();
         Assert.Equal(5, reads);
     }
@@ -119,7 +119,7 @@ public sealed class StorageMigrationTests
     [Fact]
     public async Task Ensure_OneObjectIsGone_IsDone()
     {
-        await ApplyAsync("v1beta1", "v1alpha1 v1beta1");
+        Define("v1beta1", "v1alpha1 v1beta1");
         Put("a");
         _api.Refuse = (verb, path) =>
             verb == "patch" && path.EndsWith("/a", StringComparison.Ordinal)
@@ -134,7 +134,7 @@ public sealed class StorageMigrationTests
     [Fact]
     public async Task Ensure_OneObjectIsRefused_ListStays()
     {
-        await ApplyAsync("v1beta1", "v1alpha1 v1beta1");
+        Define("v1beta1", "v1alpha1 v1beta1");
         Put("a");
         _api.Refuse = (verb, path) =>
             verb == "patch" && path.EndsWith("/a", StringComparison.Ordinal)
@@ -147,22 +147,17 @@ public sealed class StorageMigrationTests
     }
 
     /// <param name="meanwhile">Happens while API servers learn of the definition.</param>
-    private async Task EnsureAsync(Func<Task>? meanwhile = null)
+    private async Task EnsureAsync(Action? meanwhile = null)
     {
         var running = _sut.EnsureAsync(TestContext.Current.CancellationToken);
-        await (meanwhile?.Invoke() ?? Task.CompletedTask);
+        meanwhile?.Invoke();
         _time.Advance(TimeSpan.FromSeconds(10));
         await running;
     }
 
-    private void Put(string pool) =>
-        _api.Put(
-            ResourceTypes.Any(CpctlApiGroup.Group, "v1beta1", "nodepools", isNamespaced: false),
-            new MetadataOnlyObject { Metadata = new ObjectMeta { Name = pool } }
-        );
+    private void Put(string pool) => _api.Put(ResourceTypes.NodePools, new NodePool { Metadata = { Name = pool } });
 
-    private Task<JsonObject> ApplyAsync(string storage, string stored) =>
-        _api.ApplyAsync(Definition(storage, stored), "test", TestContext.Current.CancellationToken);
+    private void Define(string storage, string stored) => _api.Put(Definitions.Plural, Definition(storage, stored));
 
     private async Task<string> StoredAsync()
     {

@@ -55,7 +55,7 @@ public sealed class NodeIdentityControllerTests : IDisposable
         worker.Spec.DesiredRole = NodeRoles.ControlPlane;
         worker = await _api.CreateAsync(ResourceTypes.ControlPlaneNodes, worker, Token);
         join.AskAsWorker(worker.Metadata.Uid);
-        await ArrangeClusterAsync(_api, latestRevision: 7);
+        ArrangeCluster(_api, latestRevision: 7);
         var key = ObjectKey.Of(await _api.CreateAsync(ResourceTypes.CertificateSigningRequests, join.Request, Token));
 
         await ReconcileAsync(key);
@@ -193,13 +193,13 @@ public sealed class NodeIdentityControllerTests : IDisposable
     {
         using var join = new JoinCase(NodeRole.Worker);
         join.AskAsWorker("u2");
-        await ArrangeClusterAsync(_api, 7);
+        ArrangeCluster(_api, 7);
         var request = join.Request;
         request.Status = new CertificateSigningRequestStatus
         {
             Conditions = [new CertificateSigningRequestCondition { Type = "Approved", Status = ConditionStatus.True }],
         };
-        await _api.CreateAsync(ResourceTypes.CertificateSigningRequests, request, Token);
+        _api.Put(ResourceTypes.CertificateSigningRequests, request);
 
         await ReconcileAsync(ObjectKey.Of(request));
 
@@ -229,7 +229,7 @@ public sealed class NodeIdentityControllerTests : IDisposable
         var key = await ArrangeAsync(join);
         await _api.TryCreateAsync(ResourceTypes.Nodes, new KubeNode { Metadata = new ObjectMeta { Name = "cp2" } }, Token);
         if (known)
-            await _api.TryCreateAsync(ResourceTypes.ControlPlaneNodes, JoinCase.Worker(), Token);
+            _api.Put(ResourceTypes.ControlPlaneNodes, JoinCase.Worker());
 
         await ReconcileAsync(key);
 
@@ -239,7 +239,7 @@ public sealed class NodeIdentityControllerTests : IDisposable
     [Fact]
     public async Task RequestIdentity_AgainstTheController_InstallsAPairTheAgentCanUse()
     {
-        await ArrangeClusterAsync(_api, 7);
+        ArrangeCluster(_api, 7);
         var token = await new BootstrapTokenStore(_api, _node.Time) { Pool = "gpu" }.CreateAsync(NodeRole.Worker, null, null, Token);
         RequestAs($"system:bootstrap:{token.Id}", WellKnownNames.WorkerBootstrappers);
         _api.Created = key => ReconcileAsync(key);
@@ -282,7 +282,7 @@ public sealed class NodeIdentityControllerTests : IDisposable
     [Fact]
     public async Task RequestIdentity_Denied_SaysWhyAndWhatToDo()
     {
-        await ArrangeClusterAsync(_api, 7);
+        ArrangeCluster(_api, 7);
         RequestAs("system:bootstrap:abcdef", WellKnownNames.WorkerBootstrappers);
         _api.Created = key => ReconcileAsync(key);
 
@@ -305,7 +305,7 @@ public sealed class NodeIdentityControllerTests : IDisposable
     [Fact]
     public async Task Reconcile_TokenWithACount_AdmitsThatManyWorkersAndTheirRetries()
     {
-        await ArrangeClusterAsync(_api, 7);
+        ArrangeCluster(_api, 7);
         var tokens = new BootstrapTokenStore(_api, _node.Time) { Count = 2 };
         var (token, key) = (await tokens.CreateAsync(NodeRole.Worker, null, null, Token), NewKey());
         using var controller = Controller(_api);
@@ -343,7 +343,7 @@ public sealed class NodeIdentityControllerTests : IDisposable
     [Fact]
     public async Task Reconcile_WhileTheCachesLearnNothing_KnowsWhichAddressesAreTaken()
     {
-        await ArrangeClusterAsync(_api, 7);
+        ArrangeCluster(_api, 7);
         var token = await new BootstrapTokenStore(_api, _node.Time).CreateAsync(NodeRole.Worker, null, null, Token);
         using var controller = Controller(_api);
 
@@ -370,35 +370,33 @@ public sealed class NodeIdentityControllerTests : IDisposable
     private async Task<ObjectKey> ArrangeAsync(JoinCase join, FakeKubernetes? api = null, long? latestRevision = 7)
     {
         api ??= _api;
-        await ArrangeClusterAsync(api, latestRevision);
+        ArrangeCluster(api, latestRevision);
         await api.CreateAsync(ResourceTypes.Secrets, join.TokenSecret!, Token);
         var request = join.Request;
         await api.CreateAsync(ResourceTypes.CertificateSigningRequests, request, Token);
         return ObjectKey.Of(request);
     }
 
-    private static async Task ArrangeClusterAsync(FakeKubernetes api, long? latestRevision)
+    private static void ArrangeCluster(FakeKubernetes api, long? latestRevision)
     {
-        var spec = new ControlPlaneSpec { ControlPlaneEndpoint = "lb.example:6443" };
-        await api.CreateAsync(
+        var spec = new ControlPlaneSpec { Version = "v1.30.0", ControlPlaneEndpoint = "lb.example:6443" };
+        api.Put(
             ResourceTypes.ControlPlanes,
             new ControlPlane
             {
                 Metadata = new ObjectMeta { Name = "cluster" },
                 Spec = spec,
                 Status = new ControlPlaneStatus { LatestRevision = latestRevision },
-            },
-            Token
+            }
         );
-        await api.CreateAsync(
+        api.Put(
             ResourceTypes.ControlPlaneNodes,
             new ControlPlaneNode
             {
                 Status = new() { LastGoodRevision = latestRevision },
                 Metadata = new ObjectMeta { Name = "cp1" },
                 Spec = new ControlPlaneNodeSpec { Ip = "10.0.0.11" },
-            },
-            Token
+            }
         );
     }
 

@@ -51,6 +51,11 @@ public sealed class RotationRequesterTests
     private void Put(Dictionary<string, string> annotations) =>
         _api.Put(
             ResourceTypes.ControlPlanes,
-            new ControlPlane { Metadata = { Name = ControlPlane.OnlyName, Annotations = annotations }, Status = new() }
+            new ControlPlane
+            {
+                Metadata = { Name = ControlPlane.OnlyName, Annotations = annotations },
+                Spec = { Version = "v1.30.0" },
+                Status = new(),
+            }
         );
 }

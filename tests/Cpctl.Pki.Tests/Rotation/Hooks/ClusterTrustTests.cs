@@ -35,10 +35,10 @@ public sealed class ClusterTrustTests : IDisposable
     [Fact]
     public async Task Others_RegisteredOrAdmittedWorker_CountsAlthoughItReportsNothing()
     {
-        await PutAsync(ResourceTypes.Nodes, new KubeNode { Metadata = new ObjectMeta { Name = "w1" } });
-        await PutAsync(ResourceTypes.ControlPlaneNodes, Worker("w2", null));
-        await PutAsync(ResourceTypes.Nodes, new KubeNode { Metadata = new ObjectMeta { Name = "cp1" } });
-        await PutAsync(
+        _api.Put(ResourceTypes.Nodes, new KubeNode { Metadata = new ObjectMeta { Name = "w1" } });
+        _api.Put(ResourceTypes.ControlPlaneNodes, Worker("w2", null));
+        _api.Put(ResourceTypes.Nodes, new KubeNode { Metadata = new ObjectMeta { Name = "cp1" } });
+        _api.Put(
             ResourceTypes.ControlPlaneNodes,
             new ControlPlaneNode
             {
@@ -55,7 +55,7 @@ public sealed class ClusterTrustTests : IDisposable
     public async Task Others_WorkerReports_StandsByItsKeysAndCertificates()
     {
         var ring = _line.Of(_published);
-        await PutAsync(
+        _api.Put(
             ResourceTypes.ControlPlaneNodes,
             Worker(
                 "w1",
@@ -86,7 +86,7 @@ public sealed class ClusterTrustTests : IDisposable
     [Fact]
     public async Task Others_CachedWorkerLags_ListsNodesOnlyOnceItIsReady()
     {
-        await PutAsync(ResourceTypes.ControlPlaneNodes, Worker("uncached", null));
+        _api.Put(ResourceTypes.ControlPlaneNodes, Worker("uncached", null));
         var lists = 0;
         _api.Refuse = (verb, path) =>
         {
@@ -107,14 +107,14 @@ public sealed class ClusterTrustTests : IDisposable
     [Fact]
     public async Task Others_PodsCopyLags_IsNamedUntilItHasTheNext()
     {
-        await CopyAsync("default", _node.Signers.Cluster.Bundle);
-        await CopyAsync("kube-system", _node.Signers.Cluster.Bundle);
+        Copy("default", _node.Signers.Cluster.Bundle);
+        Copy("kube-system", _node.Signers.Cluster.Bundle);
         var behind = Assert.Single(await _sut.OthersAsync(Context(_published), Token));
         Assert.Contains("kube-root-ca.crt and 1 more", behind.Name, StringComparison.Ordinal);
         Assert.False(behind.IsReadyFor(_line.Of(_published).Next!));
 
-        await CopyAsync("default", _published.Cluster.Bundle);
-        await CopyAsync("kube-system", _published.Cluster.Bundle);
+        Copy("default", _published.Cluster.Bundle);
+        Copy("kube-system", _published.Cluster.Bundle);
         Assert.Empty(await _sut.OthersAsync(Context(_published), Token));
 
         var dropped = _line.Drop(_line.Activate(_published));
@@ -126,7 +126,7 @@ public sealed class ClusterTrustTests : IDisposable
     [Fact]
     public async Task Others_TokenSecretLags_IsNamed()
     {
-        await PutAsync(
+        _api.Put(
             ResourceTypes.Secrets,
             new Secret
             {
@@ -145,7 +145,7 @@ public sealed class ClusterTrustTests : IDisposable
     public async Task Publish_ClusterInfoNamesOthers_NamesThoseOfTheSignersAndKeepsTheRest()
     {
         var info = ClusterInfo.Of("kubernetes", "10.0.0.1:6443", _node.Signers.Cluster.Bundle, _node.Signers.ClusterId);
-        await PutAsync(ResourceTypes.ConfigMaps, info.Deserialize(ResourceTypes.ConfigMaps.Json)!);
+        _api.Put(ResourceTypes.ConfigMaps, info.Deserialize(ResourceTypes.ConfigMaps.Json)!);
         await _sut.PublishAsync(Context(_published), Token);
         var stored = await _api.TryGetAsync(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name, Token);
         Assert.Equal(_published.Cluster.Bundle, ClusterInfo.AuthoritiesOf(stored));
@@ -176,8 +176,8 @@ public sealed class ClusterTrustTests : IDisposable
     private RotationContext Context(SignerSet signers) =>
         new(new ControlPlane(), new KeyRotationStatus { Id = "1", Name = RotationName.Cluster }, signers, _line.Of(signers));
 
-    private Task CopyAsync(string ns, string bundle) =>
-        PutAsync(
+    private void Copy(string ns, string bundle) =>
+        _api.Put(
             ResourceTypes.ConfigMaps,
             new ConfigMap
             {
@@ -185,11 +185,4 @@ public sealed class ClusterTrustTests : IDisposable
                 Data = new Dictionary<string, string>(StringComparer.Ordinal) { ["ca.crt"] = bundle },
             }
         );
-
-    private async Task PutAsync<T>(ResourceType<T> type, T obj)
-        where T : class, IKubeObject
-    {
-        await _api.DeleteAsync(type, obj.Metadata.Namespace, obj.Metadata.Name!, Token);
-        await _api.CreateAsync(type, obj, Token);
-    }
 }
