@@ -9,20 +9,20 @@ namespace Cpctl.KubeClient.Tests.Runtime;
 public sealed class LeaderElectorTests
 {
     private readonly StepTime _time = new();
-    private readonly FakeLeaseClient _client = new();
+    private readonly FakeKubernetes _client = new();
 
     [Fact]
     public async Task Run_NobodyHoldsTheLease_LeadsAndRenews()
     {
         await using var sut = Start("a");
         await sut.LeadsAsync();
-        var writes = _client.Writes;
+        var writes = _client.Writes.Count;
 
         await _time.AdvanceAsync(TimeSpan.FromSeconds(30));
 
         Assert.True(sut.Leads);
-        Assert.InRange(_client.Writes - writes, 12, 16);
-        Assert.Equal("a", _client.Lease!.Spec!.HolderIdentity);
+        Assert.InRange(_client.Writes.Count - writes, 12, 16);
+        Assert.Equal("a", _client.Lease()!.Spec!.HolderIdentity);
     }
 
     [Fact]
@@ -32,7 +32,7 @@ public sealed class LeaderElectorTests
         await sut.LeadsAsync();
 
         var calls = new ConcurrentBag<string>();
-        _client.Fault = made =>
+        _client.Refuse = (made, _) =>
         {
             calls.Add(made);
             return null;
@@ -52,7 +52,7 @@ public sealed class LeaderElectorTests
         await sut.LeadsAsync();
 
         var failed = 0;
-        _client.Fault = made => failed < calls.Length && made == calls[failed++] ? FakeLeaseClient.Unreachable : null;
+        _client.Refuse = (made, _) => failed < calls.Length && made == calls[failed++] ? OperatorLease.Unreachable : null;
         await _time.AdvanceAsync(TimeSpan.FromSeconds(30));
 
         Assert.Equal(calls.Length, failed);
@@ -66,9 +66,9 @@ public sealed class LeaderElectorTests
         await using var sut = Start("a");
         await sut.LeadsAsync();
 
-        _client.Fault = _ => FakeLeaseClient.Unreachable;
+        _client.Refuse = (_, _) => OperatorLease.Unreachable;
         await _time.AdvanceAsync(TimeSpan.FromSeconds(7));
-        _client.Fault = _ => null;
+        _client.Refuse = (_, _) => null;
         await _time.AdvanceAsync(TimeSpan.FromSeconds(20));
 
         Assert.True(sut.Leads);
@@ -81,7 +81,7 @@ public sealed class LeaderElectorTests
         await using var sut = Start("a");
         await sut.LeadsAsync();
 
-        _client.Fault = _ => FakeLeaseClient.Unreachable;
+        _client.Refuse = (_, _) => OperatorLease.Unreachable;
         var took = await _time.AdvanceUntilAsync(() => !sut.Leads, "losing leadership");
 
         // Up to one renewal had been made when the errors began.
@@ -93,10 +93,10 @@ public sealed class LeaderElectorTests
     public async Task Run_StoppedWhileARequestFails_IsStopped()
     {
         using var stop = new CancellationTokenSource();
-        _client.Fault = _ =>
+        _client.Refuse = (_, _) =>
         {
             stop.Cancel();
-            return FakeLeaseClient.Unreachable;
+            return OperatorLease.Unreachable;
         };
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => New("a").RunAsync(_ => Task.CompletedTask, stop.Token));
@@ -107,10 +107,10 @@ public sealed class LeaderElectorTests
     {
         await using var sut = Start("a");
         await sut.LeadsAsync();
-        _client.Fault = _ => FakeLeaseClient.Unreachable;
+        _client.Refuse = (_, _) => OperatorLease.Unreachable;
         await _time.AdvanceUntilAsync(() => !sut.Leads, "losing leadership");
 
-        _client.Fault = _ => null;
+        _client.Refuse = (_, _) => null;
         await _time.AdvanceUntilAsync(() => sut.Leads, "leading again");
 
         Assert.Equal(2, sut.Terms);
@@ -126,7 +126,7 @@ public sealed class LeaderElectorTests
         var took = await _time.AdvanceUntilAsync(() => !sut.Leads, "losing leadership");
 
         Assert.True(took <= TimeSpan.FromSeconds(3));
-        Assert.Equal("b", _client.Lease!.Spec!.HolderIdentity);
+        Assert.Equal("b", _client.Lease()!.Spec!.HolderIdentity);
     }
 
     [Fact]
@@ -135,12 +135,12 @@ public sealed class LeaderElectorTests
         await using var sut = Start("a");
         await sut.LeadsAsync();
 
-        _client.Remove();
+        _client.RemoveLease();
         await _time.AdvanceAsync(TimeSpan.FromSeconds(30));
 
         Assert.True(sut.Leads);
         Assert.Equal(1, sut.Terms);
-        Assert.Equal("a", _client.Lease!.Spec!.HolderIdentity);
+        Assert.Equal("a", _client.Lease()!.Spec!.HolderIdentity);
     }
 
     [Fact]
@@ -168,7 +168,7 @@ public sealed class LeaderElectorTests
         await sut.LeadsAsync();
 
         Assert.InRange(took.TotalSeconds, 14, 19);
-        Assert.Equal(1, _client.Lease!.Spec!.LeaseTransitions);
+        Assert.Equal(1, _client.Lease()!.Spec!.LeaseTransitions);
     }
 
     [Fact]
@@ -177,7 +177,7 @@ public sealed class LeaderElectorTests
         await using (var first = Start("a"))
             await first.LeadsAsync();
 
-        Assert.Equal("", _client.Lease!.Spec!.HolderIdentity);
+        Assert.Equal("", _client.Lease()!.Spec!.HolderIdentity);
         await using var second = Start("b");
         var took = await _time.AdvanceUntilAsync(() => second.Elector.IsLeader, "leading");
         await second.LeadsAsync();
@@ -193,7 +193,7 @@ public sealed class LeaderElectorTests
         for (var i = 0; i < 60; i++)
         {
             // Every few rounds the API is away for a while, longer and longer.
-            _client.Fault = i % 20 < 12 && i % 20 > round % 9 ? _ => FakeLeaseClient.Unreachable : _ => null;
+            _client.Refuse = i % 20 < 12 && i % 20 > round % 9 ? (_, _) => OperatorLease.Unreachable : (_, _) => null;
             round++;
             await _time.AdvanceAsync(TimeSpan.FromSeconds(2), waiting: 2);
             Assert.False(first.Leads && second.Leads);
@@ -208,7 +208,7 @@ public sealed class LeaderElectorTests
         await elector.RunAsync(_ => Task.CompletedTask, Eventually.Within);
 
         Assert.False(elector.IsLeader);
-        Assert.Equal("", _client.Lease!.Spec!.HolderIdentity);
+        Assert.Equal("", _client.Lease()!.Spec!.HolderIdentity);
     }
 
     [Fact]
@@ -219,7 +219,7 @@ public sealed class LeaderElectorTests
         );
 
         Assert.Equal("broken", error.Message);
-        Assert.Equal("", _client.Lease!.Spec!.HolderIdentity);
+        Assert.Equal("", _client.Lease()!.Spec!.HolderIdentity);
     }
 
     [Fact]

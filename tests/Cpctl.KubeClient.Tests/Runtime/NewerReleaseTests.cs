@@ -11,7 +11,7 @@ namespace Cpctl.KubeClient.Tests.Runtime;
 public sealed class NewerReleaseTests
 {
     private readonly StepTime _time = new();
-    private readonly FakeLeaseClient _client = new();
+    private readonly FakeKubernetes _client = new();
 
     [Fact]
     public async Task Run_ANewerOneLedAndLives_TheOlderNeverLeads()
@@ -48,7 +48,7 @@ public sealed class NewerReleaseTests
         var took = await _time.AdvanceUntilAsync(() => elector.IsLeader, "leading");
 
         Assert.InRange(took.TotalSeconds, from, to);
-        Assert.Equal(own, _client.Lease!.Metadata.Annotations![LeaseLock.ReleaseAnnotation]);
+        Assert.Equal(own, _client.Lease()!.Metadata.Annotations![LeaseLock.ReleaseAnnotation]);
         await stop.CancelAsync();
         await running;
     }
@@ -61,10 +61,10 @@ public sealed class NewerReleaseTests
             var newer = New("new", "0.3.0");
             var leading = RunAsync(newer, kill.Token);
             await _time.AdvanceUntilAsync(() => newer.IsLeader, "leading");
-            _client.Fault = _ => FakeLeaseClient.Unreachable;
+            _client.Refuse = (_, _) => OperatorLease.Unreachable;
             await kill.CancelAsync();
             await leading;
-            _client.Fault = _ => null;
+            _client.Refuse = (_, _) => null;
         }
 
         using var stop = new CancellationTokenSource();
