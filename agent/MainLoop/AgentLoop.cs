@@ -133,6 +133,8 @@ internal sealed class AgentLoop(
             FailingStep = _clock.FailingStep,
         };
         Remember(node);
+        if (IsShutOut(node))
+            node = node with { Etcd = node.Etcd with { State = EtcdMemberListState.NotListed } };
         if (IsRemoved(node) || IsDemoted(node))
         {
             parts.Memory.Update(state => state with { IsLeaving = true, HasLeft = state.HasLeft || api.IsForgotten });
@@ -238,6 +240,18 @@ internal sealed class AgentLoop(
     /// <summary>Detects a control-plane node that was replaced and made a worker while it was off or cut off.</summary>
     private bool IsDemoted(NodeObservation node) =>
         parts.ControlPlane is not null && api.Node?.Spec.Role == NodeRoles.Worker && node.Etcd.State == EtcdMemberListState.NotListed;
+
+    /// <summary>
+    /// Detects a removed or replaced node that has missed a rotation. It gets no new keys, so etcd may never answer it again, and the
+    /// member list in the API must stand in.
+    /// </summary>
+    private bool IsShutOut(NodeObservation node) =>
+        parts.ControlPlane is not null
+        && node.Etcd.State == EtcdMemberListState.Unknown
+        && (api.IsForgotten || api.Node?.Spec.Role == NodeRoles.Worker)
+        && PublishedKeys is not null
+        && api.ControlPlane?.Status?.Etcd?.Members is { Count: > 0 } members
+        && members.All(member => member.Name != statusReporter.NodeName);
 
     private EtcdObserverInputs Hints(RolloutSpec rollout)
     {
