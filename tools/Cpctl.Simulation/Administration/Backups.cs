@@ -1,4 +1,5 @@
 using Cpctl.Bootstrap.Members;
+using Cpctl.NodeLocal;
 using Cpctl.Simulation.Kernel;
 
 namespace Cpctl.Simulation.Administration;
@@ -15,7 +16,9 @@ internal sealed class Backups(World world)
     private string? _newest;
     private (Machine Node, string Bundle)? _restore;
 
-    public static bool IsRestoring(Machine machine) => File.Exists(new RecoveryFiles(machine.Paths).InPlaceRecord);
+    /// <summary>A restore that was cut off after its last change leaves its record, which means nothing once the node is demoted.</summary>
+    public static bool IsRestoring(Machine machine) =>
+        File.Exists(new RecoveryFiles(machine.Paths).InPlaceRecord) && NodeIdentity.TryLoad(machine.Paths)?.Role == NodeRole.ControlPlane;
 
     public async Task<string> CreateAsync(Machine node)
     {

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Pki.Signers;
 using Cpctl.Simulation.Kubernetes;
@@ -12,6 +13,8 @@ internal sealed class Deletions(Truth truth)
 
     private static readonly string Clusters = ResourceTypes.ControlPlanes.Plural;
 
+    private JsonObject? _file;
+
     /// <summary>The plurals stand for their CRDs.</summary>
     public static IReadOnlyList<string> Targets { get; } = [Signers, Cluster, Clusters, ResourceTypes.ControlPlaneNodes.Plural];
 
@@ -22,11 +25,12 @@ internal sealed class Deletions(Truth truth)
         if (!truth.EtcdCluster.HasQuorum || api.Get(Clusters, null, ControlPlane.OnlyName)?.DeepClone().AsObject() is not { } cluster)
             return null;
 
+        cluster.Remove("status");
+        _file = cluster;
         if (what == Cluster)
         {
             api.Delete(Clusters, null, ControlPlane.OnlyName);
-            cluster.Remove("status");
-            return () => api.Put(Clusters, cluster);
+            return ApplyIfMissing;
         }
 
         if (what == Signers && AllHaveTheKeys())
@@ -44,6 +48,17 @@ internal sealed class Deletions(Truth truth)
         }
 
         return () => { };
+    }
+
+    /// <summary>Applies the ControlPlane as it was before the last deletion.</summary>
+    public void ApplyIfMissing()
+    {
+        if (
+            _file is not null
+            && truth.Objects.Get(Clusters, null, ControlPlane.OnlyName) is null
+            && truth.Objects.Find(CpctlApiGroup.Group, Clusters) is not null
+        )
+            truth.Objects.Put(Clusters, _file);
     }
 
     /// <summary>A node that has missed the published keys would have to be reset.</summary>

@@ -48,6 +48,8 @@ internal sealed class Faults(Truth truth)
 
     public List<Machine> Dead { get; } = [];
 
+    public Deletions Deletions { get; } = new(truth);
+
     /// <summary>Whether no fault is under way, apart from <see cref="Losses"/>.</summary>
     public bool IsCalm => _passing == 0;
 
@@ -168,7 +170,7 @@ internal sealed class Faults(Truth truth)
                 all.ForEach(one => one.Broken.Add(ComponentNames.Operator));
                 all.ForEach(one => Kill(one, ComponentNames.Operator));
                 return () => all.ForEach(one => one.Broken.Remove(ComponentNames.Operator));
-            case "delete" when new Deletions(truth).Begin(fault.What) is { } applyAgain:
+            case "delete" when Deletions.Begin(fault.What) is { } applyAgain:
                 HasErasedStatus |= fault.What != Deletions.Signers;
                 return applyAgain;
             case "isolate":

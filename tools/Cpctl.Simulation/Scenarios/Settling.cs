@@ -56,6 +56,7 @@ internal sealed class Settling(Truth truth, Faults faults, Administrator adminis
         && (
             Complaints.Any(one => one.Reason != ConditionReasons.Starting)
             || Status is { Gate.Waiting.Count: > 0 } or { Rotation.Waiting: not null } or { Etcd.Pending: not null }
+            || truth.Nodes.Any(one => one.Machine.Name == Status.Gate?.Holder?.Node && one.Node.Status?.Phase == AgentPhases.Waiting)
         );
 
     /// <summary>Changes with each step of the cluster's work, but not with heartbeats.</summary>
@@ -75,6 +76,14 @@ internal sealed class Settling(Truth truth, Faults faults, Administrator adminis
             return MajorityLost;
 
         await administrator.Backups.FinishAsync();
+
+        // The nodes' copies of a deleted ControlPlane expire if another fault delays its return. The manual then says to apply the file.
+        for (var minutes = 0; minutes < 10 && faults.Count > 1 && truth.ControlPlane.Metadata.Uid is null; minutes++)
+        {
+            await truth.World.DelayAsync(60, cancellationToken);
+            faults.Deletions.ApplyIfMissing();
+        }
+
         await administrator.RepairAsync();
         var (began, remedied, remedies) = (truth.Now, truth.Now, 0);
         _writesSeen = truth.World.Part<ApiRequests>().Writes.Count;
@@ -174,6 +183,7 @@ internal sealed class Settling(Truth truth, Faults faults, Administrator adminis
         truth.Nodes.Any(one => faults.Dead.Contains(one.Machine)) ? "a node stays dead"
         : truth.Nodes.Any(one => one.Machine.Broken.Exists(what => Hinders(what, one.Node))) ? "a node stays broken"
         : truth.EtcdCluster.Voters.Count() == 2 ? "two voters have none to spare"
+        : (Status.Rotation?.MovedAt ?? Status.Rotation?.TrustedAt) > truth.World.Clock.GetUtcNow() ? "a wrong clock delays a rotation"
         : truth.Says(ConditionTypes.SpecValid, ConditionStatus.False) ? "the spec is invalid"
         : Complaints.Any(one => one.Reason == ConditionReasons.ApprovalNeeded) ? "an upgrade needs approval"
         : Status.Upgrade?.Trial is { IsOpen: false, IsCommitted: false } undone && undone.Version == truth.ControlPlane.Spec.Version
