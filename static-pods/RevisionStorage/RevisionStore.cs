@@ -60,16 +60,17 @@ public sealed class RevisionStore(Informer<Secret> secrets, Func<SignerSet?> sig
         [.. Entries().Where(entry => entry.ToSign).Select(entry => entry.Revision).OfType<Revision>()];
 
     private CacheEntry? EntryOf(long number) =>
-        secrets.Get(RevisionSecret.Namespace, RevisionSecret.NameOf(number)) is { } secret ? Judge(secret, number) : null;
+        secrets.Get(RevisionSecret.Namespace, RevisionSecret.NameOf(number)) is { } secret ? Cached(secret, number, signers()) : null;
 
     private List<CacheEntry> Entries()
     {
+        var own = signers();
         List<CacheEntry> all =
         [
             .. from secret in secrets.List()
             let number = RevisionSecret.NumberOf(secret)
             where number is not null
-            select Judge(secret, number.Value),
+            select Cached(secret, number.Value, own),
         ];
         lock (_gate)
         {
@@ -80,9 +81,8 @@ public sealed class RevisionStore(Informer<Secret> secrets, Func<SignerSet?> sig
         return all;
     }
 
-    private CacheEntry Judge(Secret secret, long number)
+    private CacheEntry Cached(Secret secret, long number, SignerSet? own)
     {
-        var own = signers();
         lock (_gate)
         {
             if (!_judged.TryGetValue(number, out var entry) || entry.Secret != secret || entry.Own != own)

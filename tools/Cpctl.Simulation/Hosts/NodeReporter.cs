@@ -13,7 +13,8 @@ internal sealed class NodeReporter(SimulatedProcess kubelet, string name, Contai
     private static readonly TimeSpan Heartbeat = TimeSpan.FromSeconds(10);
 
     private TimeSpan _nextHeartbeat;
-    private (object? Pods, string Local) _seen;
+    private JsonObject? _reported;
+    private object?[] _seen = [];
 
     /// <summary>A kubelet registers once. If its Node is deleted, only a restart brings it back.</summary>
     public bool IsRegistered { get; private set; }
@@ -31,13 +32,22 @@ internal sealed class NodeReporter(SimulatedProcess kubelet, string name, Contai
 
         if (kubelet.World.Clock.Elapsed >= _nextHeartbeat)
         {
-            (_nextHeartbeat, _seen) = (kubelet.World.Clock.Elapsed + Heartbeat, default);
-            api.Put("nodes", WithStatus(node.Copy()));
+            _nextHeartbeat = kubelet.World.Clock.Elapsed + Heartbeat;
+            if (node != _reported)
+                api.Put("nodes", WithStatus(node.Copy()));
+            _reported = node;
             ElectedProgram.Renew(api, Leases, name, name, 40, Now);
         }
 
-        var seen = ((object?)view.Pods, string.Concat(pods.Wanted.Select(pod => $"{pod.Uid}{pods.LastRun(pod)?.Process.IsAlive}")));
-        if (_seen != seen)
+        object?[] seen =
+        [
+            node,
+            .. view.Pods[name],
+            .. pods.Wanted.Select(pod =>
+                (pod, pods.LastRun(pod)?.Process, pods.LastRun(pod)?.Process.IsAlive, api.Get("namespaces", null, pod.Namespace))
+            ),
+        ];
+        if (!seen.SequenceEqual(_seen))
             SyncPods(api, node, view.Pods[name]);
         _seen = seen;
     }

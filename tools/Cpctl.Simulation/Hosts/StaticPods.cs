@@ -51,7 +51,7 @@ internal sealed class StaticPods(SimulatedProcess kubelet, string node)
 
     private PodFile? Read(string file)
     {
-        var version = (file, File.GetLastWriteTimeUtc(file));
+        var version = (file, FileCache.Get<string, DateTime>(file, File.GetLastWriteTimeUtc));
         if (_parsed.TryGetValue(version, out var known))
             return known;
 

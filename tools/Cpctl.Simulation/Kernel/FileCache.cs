@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Cpctl.Simulation.Kernel;
 
 /// <summary>
@@ -8,15 +10,29 @@ internal static class FileCache
 {
     public static readonly TimeSpan Lifetime = TimeSpan.FromSeconds(20);
 
-    private static readonly Dictionary<(Delegate Read, object Source), object?> Results = [];
+    private static int _generation;
 
     /// <param name="read">A static method or lambda. Nobody may change its result.</param>
     public static TResult Get<TSource, TResult>(TSource source, Func<TSource, TResult> read)
-        where TSource : class =>
-        (TResult)(Results.TryGetValue((read, source), out var known) ? known : Results[(read, source)] = read(source))!;
+        where TSource : class
+    {
+        var results = Results<TSource, TResult>.Of.GetOrCreateValue(read);
+        if (results.Generation != _generation)
+            results.Clear();
+        results.Generation = _generation;
+        return results.TryGetValue(source, out var known) ? known : results[source] = read(source);
+    }
 
     /// <returns>Null if the file is missing.</returns>
     public static string? Text(string file) => Get(file, static path => File.Exists(path) ? File.ReadAllText(path) : null);
 
-    public static void Clear() => Results.Clear();
+    public static void Clear() => _generation++;
+
+    private sealed class Results<TSource, TResult> : Dictionary<TSource, TResult>
+        where TSource : class
+    {
+        public static readonly ConditionalWeakTable<Delegate, Results<TSource, TResult>> Of = [];
+
+        public int Generation { get; set; }
+    }
 }
