@@ -2,6 +2,7 @@ using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Status;
 using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Membership;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Phases;
@@ -57,6 +58,9 @@ internal sealed class StopOldEtcdPhase(RecoveryContext recovery, EtcdClientPool 
     {
         await recheck(cancellationToken);
 
+        // Find a missing ControlPlane before anything stops.
+        _ = await ReadAsync(cancellationToken);
+
         // Stop the agent and the operator first, because they would add etcd members and manifests back.
         await stop.RunAsync([ComponentNames.Agent, ComponentNames.Operator], progress, cancellationToken);
         await CloseAsync(progress, cancellationToken);
@@ -70,7 +74,15 @@ internal sealed class StopOldEtcdPhase(RecoveryContext recovery, EtcdClientPool 
     {
         try
         {
-            return await RetainedKeyValues.ReadAsync(pool.At(_own), cancellationToken);
+            var present = await RetainedKeyValues.ReadAsync(pool.At(_own), cancellationToken);
+            return present.Values.ContainsKey(WellKnownEtcdKeys.ControlPlane)
+                ? present
+                : throw new CpctlException(
+                    ExitCode.Refused,
+                    "the ControlPlane object was deleted during the restore",
+                    "the restore keeps its versions and keys, and could not be finished without it",
+                    "Run `cpctl restore --in-place --abort`, apply your cluster file, and start the restore again."
+                );
         }
         catch (EtcdException e)
         {
