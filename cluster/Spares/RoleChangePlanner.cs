@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
 using Cpctl.Etcd.Membership;
 using Cpctl.StaticPods.NodeObjects;
 
@@ -192,7 +193,14 @@ internal static class RoleChangePlanner
         state.MemberOf(step.Node) is { IsVoter: true } member
         && QuorumRules.MayRemove(state.View, member.Id) is { IsAllowed: false } refusal
             ? new RoleChangeStep.Wait(refusal.Reason)
-            : step;
+        : IsTrying(step.Node, state)
+            ? new RoleChangeStep.Wait($"{step.Node.Metadata.Name} first finishes revision {step.Node.Spec.TargetRevision}")
+        : step;
+
+    /// <summary>A canary that leaves during its trial stops the rollout. The trial has a time limit unless the node waits.</summary>
+    private static bool IsTrying(ControlPlaneNode node, RoleChangePlannerInputs state) =>
+        node.Status?.Phase != AgentPhases.Waiting
+        && RolloutNodeList.Read([node], state.Cluster, state.Now) is [{ IsNew: false, IsBusy: true, IsObserved: true, Reachable: true }];
 
     private static bool AtLimit(RoleChangePlannerInputs state, string reason) =>
         state.Replaced.Count(one => one.Reason == reason) >= DailyLimit;

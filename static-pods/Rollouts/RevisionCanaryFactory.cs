@@ -28,8 +28,11 @@ internal static class RevisionCanaryFactory
         {
             Members = [.. staying.Where(node => !node.IsNew).Select(Member)],
             IsWatched = _ => !isProved,
-            NeedsResult = state.Nodes.All(node => node.LastGood != latest),
+            NeedsResult = stored.Count > 0 && !state.Nodes.Select(node => node.LastGood).OfType<long>().Distinct().Any(HasProved),
         };
+
+        bool HasProved(long good) =>
+            good == latest || (find(good) is { } before && find(latest) is { } after && IsSameChange(before, after, staying));
 
         bool IsOfLatest(CanaryNodeRecord canary) =>
             long.TryParse(canary.Id, CultureInfo.InvariantCulture, out var tried)
@@ -46,6 +49,21 @@ internal static class RevisionCanaryFactory
             var failure = node.Failed == node.Target ? node.FailureReason ?? "no reason was given" : null;
             return new(node.Name, IsControlPlane: true, given, node.IsCommitted ? given : null, node.Ready, node.Reachable, failure);
         }
+    }
+
+    /// <summary>
+    /// Counts a canary as having seen its target if it has failed with the same change before. If it goes silent, it stays the only one.
+    /// </summary>
+    public static IReadOnlyList<RolloutNode> WithEarlierFailures(
+        IReadOnlyList<RolloutNode> nodes,
+        CanaryTracker trial,
+        Func<long, Revision?> find
+    )
+    {
+        return [.. nodes.Select(node => trial.IsCanary(node.Name) && HasFailed(node) ? node with { SawTarget = true } : node)];
+
+        bool HasFailed(RolloutNode node) =>
+            node.Failed is { } failed && find(failed) is { } before && find(node.Target) is { } after && IsSameChange(before, after, nodes);
     }
 
     /// <summary>

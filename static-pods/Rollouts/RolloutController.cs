@@ -159,9 +159,11 @@ public sealed partial class RolloutController : ControlPlaneControllerBase
             Paused = PauseAnnotation.IsRolloutPaused(controlPlane),
             LongestHold = verifyTimeout + HoldMargin,
         };
+        var trial = RevisionCanaryFactory.Of(state, controlPlane, current, _revisions.Find, Time.GetUtcNow());
         return state with
         {
-            Trial = RevisionCanaryFactory.Of(state, controlPlane, current, _revisions.Find, Time.GetUtcNow()),
+            Nodes = RevisionCanaryFactory.WithEarlierFailures(state.Nodes, trial, _revisions.Find),
+            Trial = trial,
             UpdateDelay = AutoUpdateThrottle.ForRollout(controlPlane, state.Done, Time.GetUtcNow())
                 ?? RehearsalHold.ForRollout(controlPlane, state, VersionOf, current, Time.GetUtcNow())
                 ?? BackupDelay?.Invoke(controlPlane),
