@@ -46,7 +46,7 @@ internal sealed class NodeDisruptionGate(string node, IAgentApi api, GateClient?
                 new DisruptionApiInputs(allowOutage, api.ControlPlane?.Status?.Etcd, []),
                 cancellationToken
             );
-            return decision.IsAllowed || (grant.IsFallback && decision.Rule != DisruptionBlocker.GrantHeld) ? null : decision.Reason;
+            return decision.IsAllowed || (grant.IsFallback && decision.IsUnstored) ? null : decision.Reason;
         }
         finally
         {

@@ -42,7 +42,7 @@ internal static class DisruptionPermitRule
             return new(DisruptionKinds.QuotaChange, ComponentNames.Etcd, StopsEtcd: true);
         if (!node.IsCommitted)
             return leadsToStop ? Rollout(node.Target.Number, stopsEtcd: true) : null;
-        if (leadsToStop && node.IsFallenBack)
+        if (leadsToStop && node.IsFallenBack && EtcdSteps.IsBeingReplaced(node))
             return Rollout(node.Target.Number, stopsEtcd: true) with { IsFallback = true };
 
         return restart?.Next is { } component && (step is ApplyStep.Restart || (leadsToStop && component == ComponentNames.Etcd))
@@ -69,6 +69,6 @@ internal static class DisruptionPermitRule
 /// <param name="StopsEtcd">Whether the next step may stop the node's etcd member.</param>
 internal sealed record RequiredDisruptionPermit(string Operation, string Id, bool StopsEtcd)
 {
-    /// <summary>A fallback waits only for other work. The failed revision may be the reason why etcd can't store the grant.</summary>
+    /// <summary>A fallback goes on if etcd can't store its grant, because the failed revision may be the cause.</summary>
     public bool IsFallback { get; init; }
 }

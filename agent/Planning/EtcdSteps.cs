@@ -34,7 +34,8 @@ internal static class EtcdSteps
 
     /// <summary>
     /// Writes etcd's manifest before a new node has a member. The container starts at once and its launcher waits for membership.json, so
-    /// that the member starts as soon as it is added. etcd admits only one learner, so other joining nodes wait for that.
+    /// that the member starts as soon as it is added. etcd admits only one learner, so other joining nodes wait for that. Removes
+    /// the manifest after <see cref="EarlyPodLimit"/>.
     /// </summary>
     private static ApplyStep? Early(NodeObservation node, DesiredStaticPod pod)
     {
@@ -58,6 +59,9 @@ internal static class EtcdSteps
     /// <summary>Whether a new node has yet to start its permanent etcd pod.</summary>
     public static bool LacksFirstPod(NodeObservation node) =>
         node.LastGood is null && !node.ManifestsOf(ComponentNames.Etcd).Any() && !node.HasLiveRunOf(ComponentNames.Etcd);
+
+    public static bool IsBeingReplaced(NodeObservation node) =>
+        node.Target.Pod(ComponentNames.Etcd) is { } pod && (!node.IsWritten(pod) || node.OldManifestsOf(pod).Any());
 
     private static ApplyStep? Membership(NodeObservation node) => node.Etcd.HasIdentity ? WithIdentity(node) : WithoutIdentity(node);
 

@@ -40,7 +40,7 @@ public sealed class GateClient(IDisruptionGateStore store, TimeProvider time)
             if (attempt == Attempts)
             {
                 TrackedWorkAttempt.Fail(problem);
-                return GateDecision.Refuse(problem);
+                return GateDecision.Refuse(problem) with { IsUnstored = true };
             }
         }
     }

@@ -135,6 +135,9 @@ public static class QuorumRules
 /// <param name="Rule">Which rule refused, for metrics and events.</param>
 public sealed record GateDecision(bool IsAllowed, string Reason, DisruptionBlocker Rule = DisruptionBlocker.None)
 {
+    /// <summary>Whether the request was refused only because its grant could not be stored.</summary>
+    public bool IsUnstored { get; init; }
+
     public static GateDecision Allow(string reason) => new(true, reason);
 
     public static GateDecision Refuse(string reason, DisruptionBlocker rule = DisruptionBlocker.Other) => new(false, reason, rule);

@@ -98,8 +98,9 @@ public sealed class FirstRevisionSimulationTests : IDisposable
     {
         _node.AfterJoin();
 
-        await _node.UntilAsync(() => _node.Node.Running("etcd-r1") is not null);
+        await _node.UntilAsync(() => File.Exists(_node.Paths.Manifest("etcd-r1")));
 
+        Assert.False(_node.Node.Etcd.HasIdentity);
         Assert.True(Directory.Exists(Path.GetDirectoryName(_node.Node.Paths.MembershipFile)));
     }
 

@@ -71,6 +71,35 @@ public sealed class GrantSimulationTests : IDisposable
         Assert.Equal(isWithdrawn ? null : "5", _node.Report!.Node.Status!.Restarted);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Fallback_ThatRestartsAHealthyEtcd_WaitsForOtherWorkButNotForAWrite(bool refusesWrites)
+    {
+        await _node.AfterFirstRevisionAsync();
+        _node.Offer(EtcdChanged);
+        await _node.UntilAsync(() => _node.Node.Etcd.Owner == "etcd-r2");
+        _node.Node.Broken.Add("kube-scheduler");
+        await _node.UntilAsync(() => _node.State.Failed == 2);
+        _node.Node.Broken.Clear();
+        _node.Gate.Grant(Other);
+        await TurnsAsync();
+        Assert.Equal("etcd can't be restarted now: cp2 holds the grant for a reboot", _node.Report!.Waiting);
+
+        (_node.Gate.Record, _node.Gate.RefusesWrites) = (new(), refusesWrites);
+        await _node.ConvergeAsync();
+
+        Assert.Equal("etcd-r1", _node.Node.Etcd.Owner);
+
+        // The node still counts as fallen back, but a requested restart runs under its own grant.
+        (_node.Gate.RefusesWrites, _node.Node.Etcd.IsLeader) = (false, true);
+        _node.Gate.Grant(new("cp1", DisruptionKinds.Restart, "5"));
+        var spec = _node.Api.Node!.Spec;
+        (spec.Restart, spec.AllowedRestart) = (new() { Id = "5", Components = ["etcd"] }, "5");
+        await TurnsAsync();
+        Assert.Equal("5", _node.Report.Node.Status!.Restarted);
+    }
+
     private async Task TurnsAsync()
     {
         for (var turn = 0; turn < 40; turn++)
