@@ -1,5 +1,4 @@
 using Cpctl.Bootstrap.Members;
-using Cpctl.NodeLocal;
 using Cpctl.Simulation.Kernel;
 
 namespace Cpctl.Simulation.Administration;
@@ -16,9 +15,7 @@ internal sealed class Backups(World world)
     private string? _newest;
     private (Machine Node, string Bundle)? _restore;
 
-    /// <summary>A restore that was cut off after its last change leaves its record, which means nothing once the node is demoted.</summary>
-    public static bool IsRestoring(Machine machine) =>
-        File.Exists(new RecoveryFiles(machine.Paths).InPlaceRecord) && NodeIdentity.TryLoad(machine.Paths)?.Role == NodeRole.ControlPlane;
+    public static bool IsRestoring(Machine machine) => File.Exists(new RecoveryFiles(machine.Paths).InPlaceRecord);
 
     public async Task<string> CreateAsync(Machine node)
     {
