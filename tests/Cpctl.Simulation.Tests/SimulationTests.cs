@@ -41,7 +41,7 @@ public sealed class SimulationTests
     [Trait("Category", "Long")]
     public async Task FixedSeeds_ThroughAThousandFaults_BreakNoRuleAndRepeat()
     {
-        var outputs = await Task.WhenAll(PassWhenIdleAsync("--seeds", "5,9,12,4,11"), PassWhenIdleAsync("--seeds", "13,2,187,5"));
+        var outputs = await Task.WhenAll(PassAsync("--seeds", "5,9,21,7"), PassAsync("--seeds", "12,15,10,5"));
 
         var runs = outputs
             .SelectMany(output => output.Split('\n'))

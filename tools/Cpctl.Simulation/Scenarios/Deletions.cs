@@ -58,7 +58,9 @@ internal sealed class Deletions(Truth truth)
             && truth.Objects.Get(Clusters, null, ControlPlane.OnlyName) is null
             && truth.Objects.Find(CpctlApiGroup.Group, Clusters) is not null
         )
+        {
             truth.Objects.Put(Clusters, _file);
+        }
     }
 
     /// <summary>A node that has missed the published keys would have to be reset.</summary>

@@ -14,6 +14,7 @@ namespace Cpctl.Simulation.Scenarios;
 internal sealed class Settling(Truth truth, Faults faults, Administrator administrator, TrialRule trial)
 {
     private const string MajorityLost = "a majority is lost for good";
+    private const string OtherVersion = "runs an API server that is not";
     private const int MostRemedies = 8;
     private static readonly TimeSpan Quiet = TimeSpan.FromSeconds(150);
     private static readonly TimeSpan BetweenRemedies = TimeSpan.FromSeconds(60);
@@ -56,7 +57,14 @@ internal sealed class Settling(Truth truth, Faults faults, Administrator adminis
         && (
             Complaints.Any(one => one.Reason != ConditionReasons.Starting)
             || Status is { Gate.Waiting.Count: > 0 } or { Rotation.Waiting: not null } or { Etcd.Pending: not null }
-            || truth.Nodes.Any(one => one.Machine.Name == Status.Gate?.Holder?.Node && one.Node.Status?.Phase == AgentPhases.Waiting)
+            || (
+                Missing().All(one => one.Contains(OtherVersion, StringComparison.Ordinal))
+                && Status.Upgrade?.Trial is { IsOpen: false, IsCommitted: false }
+            )
+            || (
+                truth.Grant is { Operation: DisruptionKinds.Restart } restart
+                && truth.Nodes.Any(one => one.Machine.Name == restart.Node && one.Node.Status?.Phase == AgentPhases.Waiting)
+            )
         );
 
     /// <summary>Changes with each step of the cluster's work, but not with heartbeats.</summary>
@@ -81,7 +89,8 @@ internal sealed class Settling(Truth truth, Faults faults, Administrator adminis
         for (var minutes = 0; minutes < 10 && faults.Count > 1 && truth.ControlPlane.Metadata.Uid is null; minutes++)
         {
             await truth.World.DelayAsync(60, cancellationToken);
-            faults.Deletions.ApplyIfMissing();
+            if (minutes >= 3)
+                faults.Deletions.ApplyIfMissing();
         }
 
         await administrator.RepairAsync();
@@ -175,7 +184,7 @@ internal sealed class Settling(Truth truth, Faults faults, Administrator adminis
             if (Truth.LastGoodRevision(machine) != Status.LatestRevision)
                 yield return $"{machine} has not committed revision {Status.LatestRevision}";
             if (Truth.Running(machine, ComponentNames.ApiServer).Any(one => one.Container.Version != version))
-                yield return $"{machine} runs an API server that is not {version}";
+                yield return $"{machine} {OtherVersion} {version}";
         }
     }
 

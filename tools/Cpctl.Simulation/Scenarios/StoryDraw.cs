@@ -84,9 +84,8 @@ internal sealed class StoryDraw(int seed)
         foreach (var kind in Enumerable.Repeat("death", deaths).Concat(Enumerable.Repeat("data-loss", OneOf(0, 0, 0, 1, 2))))
             events.Add(DrawFault(kind, Between(0, seconds), OneOf("", OneOf(moments)), ""));
 
-        foreach (
-            var kind in Faults.Rare.Concat(["delete", "no-start", "no-writes"]).Where(_ => _random.Next(pace == Pace.Calm ? 4 : 10) == 0)
-        )
+        string[] rare = [.. Faults.Rare, "delete", "no-start", "no-writes"];
+        foreach (var kind in rare.Where(_ => _random.Next(pace == Pace.Calm ? 4 : 10) == 0))
             events.AddRange(WithCompany(DrawFault(kind, Between(20, seconds * 0.6), "", "")));
         if (_random.Next(4) == 0)
             events.AddRange(DrawDisruptions(Between(0, seconds * 0.8)));
@@ -139,7 +138,7 @@ internal sealed class StoryDraw(int seed)
             };
     }
 
-    /// <summary>A rare fault would seldom meet anything by chance, so it gets work that needs what it breaks, and often an outage.</summary>
+    /// <summary>A rare fault seldom meets anything by chance, so it gets work that needs what it breaks, and often an outage.</summary>
     private IEnumerable<StoryEvent> WithCompany(StoryEvent fault)
     {
         yield return fault;
@@ -148,15 +147,20 @@ internal sealed class StoryDraw(int seed)
             : fault.What == Deletions.Signers ? "rotate"
             : OneOf("set-good", "set-good", "rotate", "reboot");
         foreach (var action in DrawAction(work, Between(fault.At + 1, fault.At + 90), ""))
+        {
             yield return action with
             {
                 Pick = fault.Pick,
             };
+        }
+
         if (OneOf(true, true, false))
+        {
             yield return DrawFault(OneOf("power-loss", "isolate"), Between(fault.At - 20, fault.At + 10), "", "") with
             {
                 For = Between(90, 240),
             };
+        }
     }
 
     /// <summary>Draws operations that need the gate, each when another one has just begun.</summary>
