@@ -49,6 +49,8 @@ public sealed class NodeFileRepair(NodePaths paths, TimeProvider time, Action<st
     /// </summary>
     public bool HadIdentity => Path.Exists(paths.NodeIdentityFile) || LastGood() is not null;
 
+    public bool IsLeaving => FileRepair.TryLoad(() => AgentState.Load(paths)) is { IsLeaving: true };
+
     /// <summary>Why the last <see cref="Run"/> could not write a spare copy; null if it wrote all.</summary>
     public string? SpareProblem => _files.SpareProblem;
 

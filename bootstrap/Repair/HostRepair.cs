@@ -53,7 +53,7 @@ public sealed class HostRepair
         try
         {
             await _kubelet.RepairAsync(new FileRepair(_paths, _services.Time, _log), cancellationToken);
-            DeleteAbandonedRecovery(node);
+            DeleteAbandonedRecovery(() => node.Role == NodeRole.Worker || repair.IsLeaving);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or CpctlException)
         {
@@ -84,15 +84,15 @@ public sealed class HostRepair
     /// Deletes the files of a recovery or in-place restore that was cut off after it had started the agent again. They would block other
     /// restores, the repair of the agent and the pruning of archives.
     /// </summary>
-    private void DeleteAbandonedRecovery(NodeIdentity node)
+    private void DeleteAbandonedRecovery(Func<bool> hasLeft)
     {
         var files = new RecoveryFiles(_paths);
         if (!files.IsRebuilt)
             return;
 
-        // A node that has been demoted can't resume the command.
+        // A node that has been demoted or removed can't resume the command.
         var isRecent = _services.Time.GetUtcNow().UtcDateTime - File.GetLastWriteTimeUtc(files.Rebuilt) < Resumable;
-        if (isRecent && node.Role != NodeRole.Worker)
+        if (isRecent && !hasLeft())
             return;
 
         using var withoutCommand = NodeOperationLock.TryTake(_paths);
