@@ -35,6 +35,8 @@ internal sealed class VerifyJoinPhase(JoinContext joining) : IPhase
         var member = controlPlane?.Status?.Etcd?.Members.FirstOrDefault(candidate => candidate.Name == name);
         return member switch
         {
+            null when controlPlane?.Spec.ControlPlane is { } size && controlPlane.Status?.Etcd?.Members.Count >= size.Replicas =>
+                $"it has no etcd member: spec.controlPlane.replicas is {size.Replicas}, and a further node becomes a spare",
             null => "its etcd member is not in the list yet",
             { IsLearner: true } => "its etcd member is still a learner",
             { Healthy: false } => "its etcd member is not healthy yet",
