@@ -33,7 +33,11 @@ public sealed class SimulationTests
     [InlineData("1 kill what=etcd")]
     [InlineData("story seed=1\n1 explode")]
     [InlineData("story seed=1\n1 kill who=etcd")]
-    [InlineData("story seed=1\nsoon kill")]
+    [InlineData("story seed=1\nsoon kill what=etcd")]
+    [InlineData("story seed=1 dead=stays")]
+    [InlineData("story seed=1\n1 kill what=etdc")]
+    [InlineData("story seed=1\n1 reboot after=etcd-stopp")]
+    [InlineData("story seed=1\n1 isolate")]
     public void Story_WithAWrongLine_IsRefused(string text) => Assert.Throws<FormatException>(() => Story.Parse(text));
 
     /// <summary>Seed 5 runs first in one process and last in the other, and must take the same course.</summary>

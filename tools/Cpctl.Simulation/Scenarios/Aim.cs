@@ -18,6 +18,9 @@ internal sealed class Aim(Truth truth)
 
     public static IReadOnlyList<string> Moments { get; } = [EtcdStop, PodStart, NewGrant, MemberChange];
 
+    public static IReadOnlyList<string> Targets { get; } =
+    ["", "control-plane", "node", "worker", "dead", "leader", "operator", "gate", "canary", "address", "same", "other"];
+
     /// <summary>Wakes only the event that has waited longest, so that faults spread over several moments.</summary>
     public void Announce(string moment, Machine? machine)
     {

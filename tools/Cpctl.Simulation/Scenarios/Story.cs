@@ -1,4 +1,5 @@
 using System.Globalization;
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Simulation.Administration;
 using static System.FormattableString;
 
@@ -30,10 +31,16 @@ internal sealed record Story(int Seed, ClusterShape Shape, double Seconds, bool 
             (int)Number(head["control-planes"]),
             (int)Number(head["workers"]),
             (int)Number(head["spares"]),
-            head["endpoint"] != "balancer"
+            OneOf("endpoint", head["endpoint"], ["", "virtual-ip", "balancer"]) != "balancer"
         );
         var events = lines.Skip(1).Select(ParseEvent).ToList();
-        return new((int)Number(head["seed"]), shape, Number(head["seconds"]), head["dead"] != "stay", events);
+        return new(
+            (int)Number(head["seed"]),
+            shape,
+            Number(head["seconds"]),
+            OneOf("dead", head["dead"], ["", "return", "stay"]) != "stay",
+            events
+        );
     }
 
     public override string ToString() =>
@@ -46,20 +53,54 @@ internal sealed record Story(int Seed, ClusterShape Shape, double Seconds, bool 
 
     private static StoryEvent ParseEvent(string[] words)
     {
-        if (words.Length < 2 || !Faults.Kinds.Concat(Actions.Kinds).Contains(words[1], StringComparer.Ordinal))
-            throw new FormatException($"this is no known event: {string.Join(' ', words)}");
+        var kind = OneOf("an event", words.ElementAtOrDefault(1) ?? "", [.. Faults.Kinds, .. Actions.Kinds]);
 
         var fields = Fields(words[2..], "what", "on", "pick", "after", "for", "amount");
-        return new(Number(words[0]), words[1])
+        if (
+            Number(fields["for"]) <= 0
+            && kind is not ("kill" or "missed-watches")
+            && Faults.Frequent.Contains(kind, StringComparer.Ordinal)
+        )
         {
-            What = fields["what"],
-            On = fields["on"],
+            throw new FormatException($"{kind} needs for=SECONDS");
+        }
+
+        return new(Number(words[0]), kind)
+        {
+            What = kind == "no-writes" ? fields["what"] : OneOf($"what= of {kind}", fields["what"], Subjects(kind)),
+            On = OneOf("on=", fields["on"], Aim.Targets),
             Pick = (int)Number(fields["pick"]),
-            After = fields["after"],
+            After = OneOf("after=", fields["after"], ["", .. Aim.Moments, .. Subjects("kill")]),
             For = Number(fields["for"]),
             Amount = Number(fields["amount"]),
         };
     }
+
+    private static IReadOnlyList<string> Subjects(string kind) =>
+        kind switch
+        {
+            "kill" or "crash" or "no-start" =>
+            [
+                .. ComponentNames.ApplyOrder.Union([ComponentNames.Kubelet], StringComparer.Ordinal),
+                Backups.Create,
+                Backups.Restore,
+            ],
+            "set-good" or "set-fatal" => Administrator.Components,
+            "rotate" => Administrator.Keys,
+            "delete" => Deletions.Targets,
+            "upgrade" => Enum.GetNames<UpgradeKind>(),
+            "join" => ["", "control-plane", "worker"],
+            "remove" => ["", "evict"],
+            "restore" => ["", "later", "abort"],
+            _ => [""],
+        };
+
+    private static string OneOf(string name, string value, IReadOnlyList<string> allowed) =>
+        allowed.Contains(value, StringComparer.Ordinal)
+            ? value
+            : throw new FormatException(
+                $"{name} can't be \"{value}\"; use one of: {string.Join(", ", allowed.Select(one => one is "" ? "nothing" : one))}"
+            );
 
     private static Dictionary<string, string> Fields(string[] words, params string[] names)
     {
