@@ -18,7 +18,7 @@ public static class MultiWriterDeclarations
         )
         {
             Sharing =
-                "A join creates it and a removal deletes it. Those that were deleted with their definition are recreated, and no "
+                "A join creates it and a removal deletes it. A deleted CRD loses only those of workers, and no "
                 + "etcd member is removed meanwhile",
         };
 

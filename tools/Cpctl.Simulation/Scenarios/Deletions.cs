@@ -18,6 +18,9 @@ internal sealed class Deletions(Truth truth)
     /// <summary>The plurals stand for their CRDs.</summary>
     public static IReadOnlyList<string> Targets { get; } = [Signers, Cluster, Clusters, ResourceTypes.ControlPlaneNodes.Plural];
 
+    /// <summary>Deleting a worker's ControlPlaneNode revokes its identity, so cpctl does not bring it back.</summary>
+    public List<string> LostWorkers { get; } = [];
+
     /// <returns>What the administrator does afterwards; null if nothing was deleted.</returns>
     public Action? Begin(string what)
     {
@@ -39,6 +42,8 @@ internal sealed class Deletions(Truth truth)
         }
         else if (api.Find(CpctlApiGroup.Group, what) is { } kind)
         {
+            if (what != Clusters)
+                LostWorkers.AddRange(truth.WithRole(NodeRoles.Worker).Select(one => one.Name));
             api.List(what).ToList().ForEach(item => api.Delete(what, null, $"{item["metadata"]!["name"]}"));
             api.Delete(ResourceKind.Definitions, null, kind.FullName);
         }

@@ -61,10 +61,10 @@ internal sealed class Settling(Truth truth, Faults faults, Administrator adminis
                 Missing().All(one => one.Contains(OtherVersion, StringComparison.Ordinal))
                 && Status.Upgrade?.Trial is { IsOpen: false, IsCommitted: false }
             )
-            || (
-                truth.Grant is { Operation: DisruptionKinds.Restart } restart
-                && truth.Nodes.Any(one => one.Machine.Name == restart.Node && one.Node.Status?.Phase == AgentPhases.Waiting)
-            )
+            || truth
+                .Nodes.Where(one => one.Machine.Name == truth.Grant?.Node)
+                .SelectMany(one => one.Node.Status?.Components ?? [])
+                .Any(one => one.Message?.Contains("can't be restarted now", StringComparison.Ordinal) == true)
         );
 
     /// <summary>Changes with each step of the cluster's work, but not with heartbeats.</summary>
@@ -193,6 +193,8 @@ internal sealed class Settling(Truth truth, Faults faults, Administrator adminis
         : truth.Nodes.Any(one => one.Machine.Broken.Exists(what => Hinders(what, one.Node))) ? "a node stays broken"
         : truth.EtcdCluster.Voters.Count() == 2 ? "two voters have none to spare"
         : (Status.Rotation?.MovedAt ?? Status.Rotation?.TrustedAt) > truth.World.Clock.GetUtcNow() ? "a wrong clock delays a rotation"
+        : faults.Deletions.LostWorkers.Exists(name => Status.Rotation?.Waiting?.Contains(name, StringComparison.Ordinal) == true)
+            ? "a worker must join again"
         : truth.Says(ConditionTypes.SpecValid, ConditionStatus.False) ? "the spec is invalid"
         : Complaints.Any(one => one.Reason == ConditionReasons.ApprovalNeeded) ? "an upgrade needs approval"
         : Status.Upgrade?.Trial is { IsOpen: false, IsCommitted: false } undone && undone.Version == truth.ControlPlane.Spec.Version
