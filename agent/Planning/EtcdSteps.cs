@@ -13,6 +13,9 @@ internal static class EtcdSteps
     /// <summary>How long a joining node keeps an etcd pod without a member. Its launcher would exit after five minutes.</summary>
     private static readonly TimeSpan EarlyPodLimit = TimeSpan.FromMinutes(2);
 
+    /// <summary>A learner that has not been promoted by then may need the new pod to catch up.</summary>
+    private static readonly TimeSpan PromotionTakes = TimeSpan.FromSeconds(30);
+
     public static ApplyStep? Next(NodeObservation node) =>
         node.Target.Pod(ComponentNames.Etcd) is { } pod
             ? Early(node, pod)
@@ -210,7 +213,18 @@ internal static class EtcdSteps
         if (podName != owner)
             return new ApplyStep.RemoveManifest(podName);
 
-        var container = node.Pods.First(run => run.PodName == owner && run.IsRunning).ContainerId;
+        // The operator could promote a learner while it stops, and the new voter would be missing from the quorum.
+        var running = node.Pods.First(run => run.PodName == owner && run.IsRunning);
+        if (
+            node is { LastGood: not null, Etcd.State: EtcdMemberListState.Learner }
+            && node.ObservedAt - running.RunningSince is { Ticks: >= 0 } age
+            && age < PromotionTakes
+        )
+        {
+            return WaitTimerKeys.ForOthers("the operator has not promoted this node's learner yet", ComponentNames.Etcd);
+        }
+
+        var container = running.ContainerId;
         return BeforeStop(node) ?? new ApplyStep.RemoveManifest(podName) { DrainedContainer = node.Etcd.ServesAlone ? container : null };
     }
 

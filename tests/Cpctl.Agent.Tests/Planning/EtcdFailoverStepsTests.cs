@@ -116,6 +116,21 @@ public sealed class EtcdFailoverStepsTests
         Assert.Equal(new ApplyStep.RemoveManifest("etcd-r2"), ApplyStepPlanner.Next(node with { Etcd = damaged }));
     }
 
+    [Theory]
+    [InlineData(5, true)]
+    [InlineData(30, false)]
+    public void Next_LearnerIsToBeReplaced_ItMayFirstBePromoted(int seconds, bool waits)
+    {
+        var started = Replacing.Pods.First(run => run.PodName == EtcdSteps.OwnerOf(Replacing)).RunningSince!.Value;
+        var node = Replacing with
+        {
+            ObservedAt = started.AddSeconds(seconds),
+            Etcd = Replacing.Etcd with { State = EtcdMemberListState.Learner },
+        };
+
+        Assert.Equal(waits, EtcdSteps.Next(node) is ApplyStep.Wait);
+    }
+
     [Fact]
     public void Next_NoApiServerRuns_ThereIsNobodyToLeadAway() =>
         Assert.IsNotType<ApplyStep.OpenFailover>(
