@@ -92,7 +92,7 @@ internal sealed class ProofRule(Truth truth, Faults faults)
             return null;
 
         var files = revision.Content.Files;
-        if (files.FirstOrDefault(file => IsFatal(file.Text)) is { } fatal)
+        if (files.FirstOrDefault(file => IsFatal(file.Text)) is { } fatal && (HasControlPlane(machine) || !faults.HasErasedStatus))
             return $"{fatal.Path} has a fatal flag";
 
         var pods = files

@@ -27,18 +27,21 @@ internal sealed class QuorumRule(Truth truth, Faults faults, Aim aim)
     private List<MemberEntry> _members = [];
     private List<MemberEntry> _disrupted = [];
 
+    /// <summary>The voters at a permitted outage since the last check. A change to them came before it, and is not its cause.</summary>
+    private List<MemberEntry> _mayBeDown = [];
+
     public void Check()
     {
         var cluster = truth.EtcdCluster;
         SeeMembers();
 
         List<MemberEntry> voters = [.. cluster.Voters];
-        if (_voters.Count > 0 && !voters.SequenceEqual(_voters))
+        if (_voters.Count > 0 && !voters.SequenceEqual(_voters) && !voters.SequenceEqual(_mayBeDown))
             Judge($"the voters changed from {Names(_voters)} to {Names(voters)}", truth.Now - JustNow);
         CheckOverlap([.. _voters.Except(voters)]);
         if (cluster.Members.Except(_members).Concat(_members.Except(cluster.Members)).FirstOrDefault() is { } changed)
             aim.Announce(Aim.MemberChange, changed.Machine);
-        (_voters, _members) = (voters, [.. cluster.Members]);
+        (_voters, _members, _mayBeDown) = (voters, [.. cluster.Members], []);
     }
 
     /// <summary>Call this also before a fault, or a member that has returned since the last check would count as long gone.</summary>
@@ -82,7 +85,10 @@ internal sealed class QuorumRule(Truth truth, Faults faults, Aim aim)
         seen.IsStopped = true;
         aim.Announce(Aim.EtcdStop, process.Machine);
         if (voters.Count == 1 || (voters.Count == 2 && truth.ControlPlane.Spec.Rollout.AllowOutage))
+        {
+            _mayBeDown = voters;
             return;
+        }
 
         var grant = truth.Grant;
         var mayReboot = !process.Machine.IsOn || grant?.Operation is DisruptionKinds.Reboot or DisruptionKinds.MachineTrial;

@@ -52,11 +52,15 @@ internal sealed class Settling(Truth truth, Faults faults, Administrator adminis
 
     private bool IsCurrent => Status.ObservedGeneration == truth.ControlPlane.Metadata.Generation && truth.IsStatusFresh;
 
+    private bool IsLastToLeave =>
+        truth.Nodes.Where(one => one.Node.Spec.Role == NodeRoles.ControlPlane).ToList() is [{ Node.Spec.DesiredRole: NodeRoles.Worker }];
+
     private bool SaysWhy =>
         IsCurrent
         && (
             Complaints.Any(one => one.Reason != ConditionReasons.Starting)
             || Status is { Gate.Waiting.Count: > 0 } or { Rotation.Waiting: not null } or { Etcd.Pending: not null }
+            || (IsLastToLeave && Status.ControlPlane?.Pending is not null)
             || (
                 Missing().All(one => one.Contains(OtherVersion, StringComparison.Ordinal))
                 && Status.Upgrade?.Trial is { IsOpen: false, IsCommitted: false }
@@ -195,6 +199,7 @@ internal sealed class Settling(Truth truth, Faults faults, Administrator adminis
         : (Status.Rotation?.MovedAt ?? Status.Rotation?.TrustedAt) > truth.World.Clock.GetUtcNow() ? "a wrong clock delays a rotation"
         : faults.Deletions.LostWorkers.Exists(name => Status.Rotation?.Waiting?.Contains(name, StringComparison.Ordinal) == true)
             ? "a worker must join again"
+        : IsLastToLeave ? "the last control-plane node can't be demoted"
         : truth.Says(ConditionTypes.SpecValid, ConditionStatus.False) ? "the spec is invalid"
         : Complaints.Any(one => one.Reason == ConditionReasons.ApprovalNeeded) ? "an upgrade needs approval"
         : Status.Upgrade?.Trial is { IsOpen: false, IsCommitted: false } undone && undone.Version == truth.ControlPlane.Spec.Version
