@@ -92,8 +92,15 @@ public sealed class HostRepairTests : IDisposable
     [InlineData(25, true, false)]
     [InlineData(25, false, true)]
     [InlineData(1, true, true)]
-    public async Task Recovery_CutOffAfterTheDataWasReplaced_IsForgottenAfterADayIfTheAgentRuns(int hours, bool agentRuns, bool isKept)
+    [InlineData(1, true, false, NodeRole.Worker)]
+    public async Task Recovery_CutOffAfterTheDataWasReplaced_IsForgottenAfterADayIfTheAgentRuns(
+        int hours,
+        bool agentRuns,
+        bool isKept,
+        NodeRole role = NodeRole.ControlPlane
+    )
     {
+        (NodeIdentity.TryLoad(Paths)! with { Role = role }).Save(Paths);
         var recovery = new RecoveryFiles(Paths);
         TemporaryNode.Write(recovery.InPlaceRecord);
         TemporaryNode.Write(recovery.Rebuilt);

@@ -53,6 +53,7 @@ public sealed class MembershipControllerTests
         await Eventually.TrueAsync("bootstrap is gone", WaitLimit, () =>
             Task.FromResult(Status!.Members is [{ Name: "cp1", IsLeader: true }])
         );
+        await Eventually.TrueAsync("every change has an Event", WaitLimit, () => Task.FromResult(_kubernetes.EventReasons.Count() >= 4));
 
         await stop.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
