@@ -16,6 +16,7 @@ namespace Cpctl.Simulation.Etcd;
 /// </summary>
 internal sealed class EtcdDisk : IDisposable
 {
+    /// <summary>All disks share it, so the result of <see cref="Image"/> is valid only until the next call.</summary>
     private static readonly MemoryStream Buffer = new();
 
     private readonly SafeFileHandle _database;

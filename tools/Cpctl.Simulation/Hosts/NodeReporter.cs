@@ -39,6 +39,7 @@ internal sealed class NodeReporter(SimulatedProcess kubelet, string name, Contai
             ElectedProgram.Renew(api, Leases, name, name, 40, Now);
         }
 
+        // Everything that SyncPods reads. A stored object is a new instance after each write, so comparing references finds changes.
         object?[] seen =
         [
             node,

@@ -90,7 +90,7 @@ internal sealed class Scheduler : TimeProvider, IThreadPoolWorkItem
             field.SetValue(generator, (ulong)values.NextInt64(1, long.MaxValue));
     }
 
-    /// <summary>Nearly all timeouts are cancelled long before they are due, and would make the queue a hundred times longer.</summary>
+    /// <summary>Nearly all timeouts are cancelled long before they are due, and would fill the queue.</summary>
     private void DropCancelled()
     {
         if (_timers.Count <= 4 * _timersKept)

@@ -13,6 +13,7 @@ internal sealed class Deletions(Truth truth)
 
     private static readonly string Clusters = ResourceTypes.ControlPlanes.Plural;
 
+    /// <summary>The ControlPlane before the last deletion. It stands for the administrator's cluster file.</summary>
     private JsonObject? _file;
 
     /// <summary>The plurals stand for their CRDs.</summary>
