@@ -24,6 +24,9 @@ internal sealed partial class KeyRotator(
 
     private static readonly TimeSpan SlowPollInterval = TimeSpan.FromSeconds(30);
 
+    private readonly WaitStart _trusted = new(time);
+    private readonly WaitStart _moved = new(time);
+
     /// <param name="controlPlane">The current ControlPlane.</param>
     /// <param name="signers">The cluster's current CAs and keys.</param>
     /// <param name="secret">The Secret from which they were read.</param>
@@ -45,14 +48,14 @@ internal sealed partial class KeyRotator(
         IReadOnlyCollection<RetiredKeyUse> remaining = [];
         if (RotationPlanner.HaveAllMoved(context.KeyRing, nodes))
         {
-            context = context with { Rotation = rotation with { MovedAt = rotation.MovedAt ?? time.GetUtcNow() } };
+            context = context with { Rotation = rotation with { MovedAt = _moved.Of(signers.Generation, rotation.MovedAt) } };
             remaining = await hooks.RemainingAsync(context, cancellationToken);
         }
 
         var next = RotationPlanner.Next(context.KeyRing, nodes, remaining);
         if (next is RotationStep.ActivateNextKey)
         {
-            var trustedAt = rotation.TrustedAt ?? time.GetUtcNow();
+            var trustedAt = _trusted.Of(signers.Generation, rotation.TrustedAt);
             context = context with { Rotation = context.Rotation with { TrustedAt = trustedAt } };
             next = RotationPlanner.Settled(next, trustedAt + hooks.Settling, time.GetUtcNow());
         }
