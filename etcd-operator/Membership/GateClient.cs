@@ -14,6 +14,7 @@ public sealed class GateClient(IDisruptionGateStore store, TimeProvider time)
 {
     /// <summary>The number of compare-and-swap attempts while other processes keep changing the disruption gate's state.</summary>
     private const int Attempts = 3;
+    private const string Contended = "others changed the grant at the same time";
 
     /// <summary>When this process first saw each entry of the disruption gate's state, as monotonic timestamps.</summary>
     private Dictionary<DisruptionQueueEntry, long> _firstSeen = [];
@@ -40,7 +41,7 @@ public sealed class GateClient(IDisruptionGateStore store, TimeProvider time)
             if (attempt == Attempts)
             {
                 TrackedWorkAttempt.Fail(problem);
-                return GateDecision.Refuse(problem) with { IsUnstored = true };
+                return GateDecision.Refuse(problem) with { IsUnstored = problem != Contended };
             }
         }
     }
@@ -146,7 +147,7 @@ public sealed class GateClient(IDisruptionGateStore store, TimeProvider time)
         try
         {
             if (!await store.SwapAsync(next, reading.Revision, cancellationToken))
-                return "others changed the grant at the same time";
+                return Contended;
 
             WithAges(record);
             return null;

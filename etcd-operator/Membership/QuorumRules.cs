@@ -135,7 +135,7 @@ public static class QuorumRules
 /// <param name="Rule">Which rule refused, for metrics and events.</param>
 public sealed record GateDecision(bool IsAllowed, string Reason, DisruptionBlocker Rule = DisruptionBlocker.None)
 {
-    /// <summary>Whether the request was refused only because its grant could not be stored.</summary>
+    /// <summary>Whether the request was refused only because etcd could not store its grant. A lost race does not count.</summary>
     public bool IsUnstored { get; init; }
 
     public static GateDecision Allow(string reason) => new(true, reason);

@@ -26,6 +26,18 @@ public sealed class GateClientTests
         Assert.Equal((Reboot, Defragmentation), (_etcd.Record.Holder!.Claim, Assert.Single(_etcd.Record.Waiting).Claim));
     }
 
+    [Fact]
+    public async Task Ask_LosesEveryRace_IsNoFailureOfEtcd()
+    {
+        Race();
+        Assert.True(await AskAsync(Reboot) is { IsAllowed: false, IsUnstored: false });
+
+        _etcd.RefusesWrites = true;
+        Assert.True((await AskAsync(Reboot)).IsUnstored);
+
+        void Race() => (_etcd.Record, _etcd.AfterObservation) = (new(), Race);
+    }
+
     [Theory]
     [InlineData(-1000)]
     [InlineData(1000)]
