@@ -42,6 +42,9 @@ public sealed class JoinContext(JoinInput input, NodePaths paths, IHost host, IC
 
     public bool IsWorker => Input.Role == NodeRole.Worker;
 
+    /// <summary>Whether the node joined the control plane, and its agent has made it a worker since.</summary>
+    public bool IsDemoted => !IsWorker && NodeIdentity.TryLoad(Paths)?.Role == NodeRole.Worker;
+
     /// <summary>The cluster's CA, verified against the pin (public key hash) that the user gave. Set by the trust phase.</summary>
     public X509Certificate2 Authority
     {

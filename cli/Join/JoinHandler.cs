@@ -40,7 +40,10 @@ internal sealed class JoinHandler(CliServices services)
             progress => dryRun ? sequence.DryRunAsync(progress, cancellationToken) : sequence.RunAsync(progress, cancellationToken),
             cancellationToken
         );
-        var (role, node) = (joining.IsWorker ? "a worker" : "a control-plane node", $"{input.Node.Name} ({input.Node.Ip})");
+        var (role, node) = (
+            joining.IsWorker || joining.IsDemoted ? "a worker" : "a control-plane node",
+            $"{input.Node.Name} ({input.Node.Ip})"
+        );
         await services.Console.Out.WriteLineAsync(
             dryRun
                 ? $"This machine is ready, and the token is valid. It would ask to become {role}: {node}. "

@@ -12,8 +12,9 @@ internal sealed class VerifyJoinPhase(JoinContext joining) : IPhase
 
     public string Name => JoinPhaseNames.Done;
 
-    public Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken) =>
-        joining
+    public async Task RunAsync(IPhaseProgress progress, CancellationToken cancellationToken)
+    {
+        await joining
             .Wait(ComponentNames.Agent)
             .UntilAsync(
                 "the cluster to include this node",
@@ -23,9 +24,15 @@ internal sealed class VerifyJoinPhase(JoinContext joining) : IPhase
                 "Check `cpctl status`, then run the same command again to continue.",
                 cancellationToken
             );
+        if (joining.IsDemoted)
+            progress.Warn("this node was demoted during its join, as is a node beyond spec.controlPlane.replicas");
+    }
 
     private async Task<string?> MissingAsync(CancellationToken cancellationToken)
     {
+        if (joining.IsDemoted)
+            return null;
+
         var name = joining.Input.Node.Name;
         if (await joining.Api.TryGetAsync(ResourceTypes.Nodes, null, name, cancellationToken) is null)
             return "the kubelet has not registered the node yet";

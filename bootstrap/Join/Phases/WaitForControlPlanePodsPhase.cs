@@ -53,6 +53,9 @@ internal sealed class WaitForControlPlanePodsPhase(JoinContext joining) : IPhase
 
     private async Task<string?> MissingAsync(ControlPlaneNode? watched, CancellationToken cancellationToken)
     {
+        if (joining.IsDemoted)
+            return null;
+
         var missing = FirstRevisionProgressDescriber.Missing(
             watched ?? await joining.Api.TryGetAsync(ResourceTypes.ControlPlaneNodes, null, joining.Input.Node.Name, cancellationToken)
         );

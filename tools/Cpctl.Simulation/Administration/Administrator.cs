@@ -80,10 +80,13 @@ internal sealed class Administrator(World world)
     public Task<string> RotateAsync(string key) => CpctlAsync(null, "certs", "rotate", key, "--no-wait");
 
     /// <summary>Joins a new machine. If the join fails after the cluster has admitted the machine, it stays a member.</summary>
-    public async Task<string> JoinAsync(bool isWorker)
+    public async Task<string> JoinAsync(bool isWorker, bool mustSucceed)
     {
         var machine = _installer.AddMachine(isWorker ? "w" : "cp");
-        return (await _installer.JoinAsync(machine, isWorker ? Installer.WorkerPool : null)).Describe($"joins {machine}");
+        var outcome = await _installer.JoinAsync(machine, isWorker ? Installer.WorkerPool : null);
+        if (mustSucceed)
+            outcome.Require($"the join of {machine}");
+        return outcome.Describe($"joins {machine}");
     }
 
     /// <summary>Removes a node, whether it is alive or dead.</summary>

@@ -55,7 +55,7 @@ internal sealed class Actions(Truth truth, Administrator administrator, ProofRul
             "commit-trial" => administrator.CommitTrialAsync(),
             "undo-trial" => administrator.UndoTrialAsync(),
             "rotate" => administrator.RotateAsync(action.What),
-            "join" => administrator.JoinAsync(isWorker: action.What == "worker" || !hasRoom),
+            "join" => administrator.JoinAsync(isWorker: action.What == "worker" || !hasRoom, mustSucceed: action.What == "required"),
             "remove" when !isLast => administrator.RemoveAsync(machine, evict: action.What == "evict"),
             "promote" when hasRoom => administrator.PromoteAsync(machine),
             "demote" when !isLast => administrator.DemoteAsync(machine),

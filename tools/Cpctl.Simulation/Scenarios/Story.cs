@@ -89,7 +89,7 @@ internal sealed record Story(int Seed, ClusterShape Shape, double Seconds, bool 
             "rotate" => Administrator.Keys,
             "delete" => Deletions.Targets,
             "upgrade" => Enum.GetNames<UpgradeKind>(),
-            "join" => ["", "control-plane", "worker"],
+            "join" => ["", "control-plane", "worker", "required"],
             "remove" => ["", "evict"],
             "restore" => ["", "later", "abort"],
             _ => [""],
