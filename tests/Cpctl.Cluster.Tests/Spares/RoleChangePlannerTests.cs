@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Status;
 using Cpctl.Cluster.Spares;
 
 namespace Cpctl.Cluster.Tests.Spares;
@@ -90,6 +91,19 @@ public sealed class RoleChangePlannerTests
             Text(RoleChangePlanner.Next(SpareCase.Of(nodes) with { Replaced = [.. earlier] })),
             StringComparison.Ordinal
         );
+    }
+
+    [Theory]
+    [InlineData(AgentPhases.Applying, "wait cp3 first finishes revision 2")]
+    [InlineData(AgentPhases.Waiting, "demote cp3")]
+    public void Next_CanaryIsToBeDemoted_WaitsOnlyForATrialThatEnds(string phase, string expected)
+    {
+        var state = SpareCase.Of("cp1 cp2 cp3:demote", replicas: 0);
+        var canary = state.Nodes[^1];
+        canary.Spec.TargetRevision = 2;
+        canary.Status = canary.Status! with { Phase = phase, LastGoodRevision = 1, HighestRevision = 2 };
+
+        Assert.StartsWith(expected, Text(RoleChangePlanner.Next(state)), StringComparison.Ordinal);
     }
 
     [Fact]
