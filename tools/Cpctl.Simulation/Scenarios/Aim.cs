@@ -14,12 +14,28 @@ internal sealed class Aim(Truth truth)
     /// <summary>If its moment does not come within these seconds, the event happens anyway.</summary>
     private const double LongestWait = 90;
 
+    /// <summary>Whether a node is among the machines that `on` names. The last argument is the machine of the event's moment.</summary>
+    private static readonly Dictionary<string, Func<Truth, Machine, ControlPlaneNode, Machine?, bool>> Fits = new(StringComparer.Ordinal)
+    {
+        [""] = (_, _, node, _) => node.Spec.Role == NodeRoles.ControlPlane,
+        ["control-plane"] = (_, _, node, _) => node.Spec.Role == NodeRoles.ControlPlane,
+        ["node"] = (_, _, _, _) => true,
+        ["worker"] = (_, _, node, _) => node.Spec.Role == NodeRoles.Worker,
+        ["dead"] = (_, machine, _, _) => !machine.IsOn,
+        ["leader"] = (truth, machine, _, _) => machine == truth.EtcdCluster.Leader?.Machine,
+        ["operator"] = (truth, machine, _, _) => machine.Name == truth.ControlPlane.Status?.RenewedBy,
+        ["gate"] = (truth, machine, _, _) => machine.Name == truth.Grant?.Node,
+        ["canary"] = (_, _, node, _) => IsCanary(node),
+        ["address"] = (truth, machine, _, _) => truth.AddressHolders.Contains(machine),
+        ["same"] = (_, machine, _, scene) => machine == scene,
+        ["other"] = (_, machine, node, scene) => node.Spec.Role == NodeRoles.ControlPlane && machine != scene,
+    };
+
     private readonly List<(string Moment, TaskCompletionSource<Machine?> Came)> _waiting = [];
 
     public static IReadOnlyList<string> Moments { get; } = [EtcdStop, PodStart, NewGrant, MemberChange];
 
-    public static IReadOnlyList<string> Targets { get; } =
-    ["", "control-plane", "node", "worker", "dead", "leader", "operator", "gate", "canary", "address", "same", "other"];
+    public static IReadOnlyList<string> Targets { get; } = [.. Fits.Keys];
 
     /// <summary>Wakes only the event that has waited longest, so that faults spread over several moments.</summary>
     public void Announce(string moment, Machine? machine)
@@ -46,25 +62,8 @@ internal sealed class Aim(Truth truth)
     /// <param name="scene">The machine on which the event's moment came.</param>
     public Machine? Find(StoryEvent one, Machine? scene)
     {
-        var nodes = truth.Nodes.Select(node => node.Machine).ToList();
-        var controlPlanes = truth.WithRole(NodeRoles.ControlPlane).ToList();
-        var qualified = one.On switch
-        {
-            "" or "control-plane" => controlPlanes,
-            "node" => nodes,
-            "worker" => truth.WithRole(NodeRoles.Worker),
-            "dead" => nodes.Where(node => !node.IsOn),
-            "leader" => nodes.Where(node => node == truth.EtcdCluster.Leader?.Machine),
-            "operator" => nodes.Where(node => node.Name == truth.ControlPlane.Status?.RenewedBy),
-            "gate" => nodes.Where(node => node.Name == truth.Grant?.Node),
-            "canary" => truth.Nodes.Where(node => IsCanary(node.Node)).Select(node => node.Machine),
-            "address" => truth.AddressHolders,
-            "same" => nodes.Where(node => node == scene),
-            "other" => controlPlanes.Where(node => node != scene),
-            _ => throw new FormatException($"on={one.On} names no machines"),
-        };
-        var choices = qualified.ToList();
-        choices = choices.Count > 0 || one.On == "worker" ? choices : controlPlanes;
+        var choices = truth.Nodes.Where(its => Fits[one.On](truth, its.Machine, its.Node, scene)).Select(its => its.Machine).ToList();
+        choices = choices.Count > 0 || one.On == "worker" ? choices : [.. truth.WithRole(NodeRoles.ControlPlane)];
         return choices.Count == 0 ? null : choices[one.Pick % choices.Count];
     }
 
