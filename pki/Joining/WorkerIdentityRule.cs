@@ -14,14 +14,16 @@ internal static class WorkerIdentityRule
     internal static JoinDecision? Problem(JoinPolicyInputs facts, string worker)
     {
         var uid = NodeUidGroup.Of(facts.Request.Spec.Groups);
-        if (facts.Evicted.Any(evicted => evicted.Uid == uid || (uid is null && evicted.Name == worker)))
+        List<string?> uids = facts.ControlPlaneNode is { } named ? [.. NodeUids.Of(named)] : [];
+        var current = uids.Contains(uid) ? facts.ControlPlaneNode!.Metadata.Uid : uid;
+        if (facts.Evicted.Any(evicted => evicted.Uid == uid || evicted.Uid == current || (uid is null && evicted.Name == worker)))
             return JoinDecision.Deny("NodeEvicted", $"worker {worker} was evicted from the cluster");
 
         if (facts.ControlPlaneNode is not { Spec.Role: NodeRoles.Worker } stored)
             return JoinDecision.Deny("NodeRemoved", $"worker {worker} was removed from the cluster");
 
         // Match the certificate to the node by uid. Older certificates have none, and are valid only until a node next joins by that name.
-        var isCurrent = uid is not null ? uid == stored.Metadata.Uid : JoinedKey(stored) is null;
+        var isCurrent = uid is not null ? uids.Contains(uid) : JoinedKey(stored) is null;
         return isCurrent
             ? null
             : JoinDecision.Deny("NodeRemoved", $"this worker {worker} was removed from the cluster; another machine now has the name");

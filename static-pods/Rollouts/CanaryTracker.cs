@@ -113,7 +113,7 @@ public sealed record CanaryTracker(
         + "(correct the spec, or run `cpctl rollout retry` if the change was not the cause)";
 
     private static bool Is(CanaryNodeRecord canary, ControlPlaneNode node) =>
-        node.Metadata.Name == canary.Node && node.Metadata.Uid == canary.Uid;
+        node.Metadata.Name == canary.Node && NodeUids.Of(node).Contains(canary.Uid, StringComparer.Ordinal);
 
     private CanaryNodeRecord Begin(ControlPlaneNode node) =>
         new()

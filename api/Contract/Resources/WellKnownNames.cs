@@ -16,6 +16,12 @@ public static class WellKnownNames
     /// </summary>
     public const string SignersSecret = "signers";
 
+    /// <summary>The ConfigMap from which a recreated ControlPlane gets its status back.</summary>
+    public const string StatusCopy = "status-copy";
+
+    /// <summary>On a worker's ControlPlaneNode that was recreated: its earlier uids, one of which its certificate names.</summary>
+    public const string FormerUidsAnnotation = "cpctl.dev/former-uids";
+
     /// <summary>The signerName of CertificateSigningRequests for a node's identity, <c>cpctl:agent:&lt;node&gt;</c>.</summary>
     public const string NodeSigner = "cpctl.dev/node";
 
