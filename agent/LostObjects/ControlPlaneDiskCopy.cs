@@ -12,8 +12,8 @@ namespace Cpctl.Agent.LostObjects;
 public sealed class ControlPlaneDiskCopy(NodePaths paths, TimeProvider time)
 {
     /// <summary>
-    /// The maximum age of a copy from which the ControlPlane is restored. Nodes refresh their copies every 30 s and restore a deleted CRD
-    /// within a minute, so an older copy comes from a node that was off or could not reach the API, and may be outdated.
+    /// The age up to which a copy counts as current. Nodes refresh their copies every 30 s and restore a deleted CRD within a minute, so an
+    /// older copy comes from a node that was off or could not reach the API, and may be outdated.
     /// </summary>
     internal static readonly TimeSpan Fresh = TimeSpan.FromMinutes(3);
 
@@ -25,13 +25,15 @@ public sealed class ControlPlaneDiskCopy(NodePaths paths, TimeProvider time)
             Metadata = new ObjectMeta
             {
                 Name = controlPlane.Metadata.Name,
+                Uid = controlPlane.Metadata.Uid,
+                Generation = controlPlane.Metadata.Generation,
                 CreationTimestamp = controlPlane.Metadata.CreationTimestamp,
                 Labels = controlPlane.Metadata.Labels,
                 Annotations = controlPlane.Metadata.Annotations?.Where(IsKept).ToDictionary(StringComparer.Ordinal),
             },
 
-            // Save the running versions in the spec: the status is lost with the object, and nodes would otherwise downgrade.
-            Spec = EffectiveSpec.WithVersions(controlPlane.Spec, controlPlane.Status?.Updates?.Target),
+            Spec = controlPlane.Spec,
+            Status = controlPlane.Status?.Updates?.Target is { } target ? new() { Updates = new() { Target = target } } : null,
         };
         AtomicFile.Write(paths.ControlPlaneFile, JsonSerializer.SerializeToUtf8Bytes(copy, ApiJson.Default.ControlPlane), FileModes.Secret);
         File.SetLastWriteTimeUtc(paths.ControlPlaneFile, time.GetUtcNow().UtcDateTime);
@@ -42,9 +44,13 @@ public sealed class ControlPlaneDiskCopy(NodePaths paths, TimeProvider time)
     public ControlPlane? Recent() =>
         time.GetUtcNow() - new DateTimeOffset(File.GetLastWriteTimeUtc(paths.ControlPlaneFile)) > Fresh ? null : Last();
 
-    /// <summary>The ControlPlane as saved on this node's disk, however long ago; null when there is no copy.</summary>
+    /// <summary>The saved ControlPlane with the versions of its automatic update, however old; null when there is no copy.</summary>
     /// <exception cref="InvalidDataException">The file is damaged.</exception>
-    public ControlPlane? Last() => JsonRecordReader.Load(paths.ControlPlaneFile, ApiJson.Default.ControlPlane);
+    public ControlPlane? Last() =>
+        AsWritten() is { } saved ? saved with { Spec = EffectiveSpec.WithVersions(saved.Spec, saved.Status?.Updates?.Target) } : null;
+
+    /// <summary>The saved ControlPlane with the user's own spec. The copies of earlier releases have the update's versions.</summary>
+    internal ControlPlane? AsWritten() => JsonRecordReader.Load(paths.ControlPlaneFile, ApiJson.Default.ControlPlane);
 
     /// <summary>
     /// Whether an annotation belongs in the ControlPlane's copy. One-time requests do not, because they must not run again.

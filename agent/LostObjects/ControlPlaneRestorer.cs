@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Cluster.OwnObjects;
 using Cpctl.KubeClient;
 using Microsoft.Extensions.Logging;
 
@@ -23,7 +24,7 @@ public sealed partial class ControlPlaneRestorer(
     {
         if (await client.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken) is { } present)
             copy.Keep(present);
-        else if (copy.Recent() is { } lost)
+        else if (copy.Last() is { } lost)
             await administrate(admin => MakeAsync(admin, lost, cancellationToken));
     }
 
@@ -32,7 +33,17 @@ public sealed partial class ControlPlaneRestorer(
         var definedAt = await admin.DefinedAtAsync(ResourceTypes.ControlPlanes, cancellationToken);
         if (definedAt is not { } defined || !WasDeletedWithCrd(lost, defined))
             return;
-        var again = lost with { Metadata = lost.Metadata with { CreationTimestamp = null } };
+        var status = await StatusCopy.ReadAsync(admin, cancellationToken);
+        if (copy.Recent() is null && !StatusCopy.IsOf(status, lost))
+            return;
+
+        // The versions of an automatic update return with the status. If that is lost too, the spec must prevent a downgrade.
+        var again = lost with
+        {
+            Spec = status is null ? lost.Spec : copy.AsWritten()!.Spec,
+            Status = null,
+            Metadata = lost.Metadata with { CreationTimestamp = null, Uid = null, Generation = null },
+        };
         if (await admin.TryCreateAsync(ResourceTypes.ControlPlanes, again, cancellationToken))
             LogMade(logger);
     }

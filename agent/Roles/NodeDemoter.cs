@@ -39,7 +39,7 @@ internal sealed class NodeDemoter(
     {
         if (
             api.Node is not { Spec: { Role: NodeRoles.Worker, Leave: not true }, Metadata.Uid: { } uid } own
-            || api.ControlPlane is not { } cluster
+            || api.ControlPlane is not { Status.LatestRevision: not null } cluster
             || observation() is not { } observed
             || !NodeLeaveSteps.HasStopped(observed)
         )

@@ -88,7 +88,9 @@ internal sealed class OperatorControllerFactory(
             new MaintenanceReporter(client, recorder, Log<MaintenanceReporter>()),
             time
         );
-        return new OperatorComponents(caches, [maintenance], ComposeLeader(caches, recorder));
+        var leader = ComposeLeader(caches, recorder);
+        _disposables.AddRange(leader.OfType<IDisposable>());
+        return new OperatorComponents(caches, [maintenance], leader);
     }
 
     public void Dispose() => _disposables.ForEach(disposable => disposable.Dispose());
@@ -98,16 +100,14 @@ internal sealed class OperatorControllerFactory(
     private IController[] ComposeLeader(ClusterCaches caches, EventRecorder recorder)
     {
         var (paths, time) = (services.Paths, services.Time);
-        var identities = Owned(
-            new NodeIdentityController(
-                client,
-                caches.Nodes,
-                caches.KubeNodes,
-                _signers.Required,
-                identity.Endpoint,
-                time,
-                Log<NodeIdentityController>()
-            )
+        var identities = new NodeIdentityController(
+            client,
+            caches.Nodes,
+            caches.KubeNodes,
+            _signers.Required,
+            identity.Endpoint,
+            time,
+            Log<NodeIdentityController>()
         );
         var progress = new RolloutDecisionStore();
         var upgrades = UpgradeBackupCoordinator.Of(caches.Revisions, caches.Nodes, caches.Backups, progress, time);
@@ -115,32 +115,35 @@ internal sealed class OperatorControllerFactory(
         var members = Owned(new EtcdClientPool(EtcdCredentialFiles.Operator(paths)));
         var nodes = new NodeRemovalCaches(caches.ControlPlanes, caches.Nodes, caches.KubeNodes);
         ObserveEtcd observe = new ClusterObserver(members).ObserveAsync;
-        var removal = Owned(
-            new NodeRemovalController(client, recorder, nodes, observe, _signers.Required, time, Log<NodeRemovalController>())
-        );
-        var spares = Owned(new SpareController(client, recorder, nodes, observe, time, Log<SpareController>()));
-        var rotation = Owned(
-            new RotationController(
-                client,
-                recorder,
-                caches.ControlPlanes,
-                caches.Nodes,
-                caches.KubeNodes,
-                new ReencryptionClients(
-                    new EtcdValueReader(EtcdCredentialFiles.Operator(paths), () =>
-                        KnownEtcdEndpoints.Of(caches.Nodes.List(), caches.ControlPlanes.Get(null, ControlPlane.OnlyName))
-                    ),
-                    work => administrate("encryption", work)
+        var removal = new NodeRemovalController(client, recorder, nodes, observe, _signers.Required, time, Log<NodeRemovalController>());
+        var spares = new SpareController(client, recorder, nodes, observe, time, Log<SpareController>());
+        var rotation = new RotationController(
+            client,
+            recorder,
+            caches.ControlPlanes,
+            caches.Nodes,
+            caches.KubeNodes,
+            new ReencryptionClients(
+                new EtcdValueReader(EtcdCredentialFiles.Operator(paths), () =>
+                    KnownEtcdEndpoints.Of(caches.Nodes.List(), caches.ControlPlanes.Get(null, ControlPlane.OnlyName))
                 ),
-                number => caches.Revisions.Find(number) is { } revision ? RevisionKeys.Of(revision) : null,
-                new OperatorNodeIdentity(identity.Name, () => SealingKey.LoadOrCreate(paths), _signers.Required, identity.Endpoint),
-                time,
-                Log<RotationController>()
-            )
+                work => administrate("encryption", work)
+            ),
+            number => caches.Revisions.Find(number) is { } revision ? RevisionKeys.Of(revision) : null,
+            new OperatorNodeIdentity(identity.Name, () => SealingKey.LoadOrCreate(paths), _signers.Required, identity.Endpoint),
+            time,
+            Log<RotationController>()
         );
         BackupMetrics.Observe(metrics.Meter, caches.ControlPlanes, metrics.Leads, caches.Clocks.OffsetOf, time);
-        var backup = Owned<BackupController>(
-            new(client, recorder, caches.ControlPlanes, caches.Nodes, caches.Backups, upgrades, time, Log<BackupController>())
+        var backup = new BackupController(
+            client,
+            recorder,
+            caches.ControlPlanes,
+            caches.Nodes,
+            caches.Backups,
+            upgrades,
+            time,
+            Log<BackupController>()
         );
         return
         [
@@ -149,6 +152,8 @@ internal sealed class OperatorControllerFactory(
             removal,
             spares,
             backup,
+            new StatusCopyController(client, caches.ControlPlanes, caches.ConfigMaps, time, Log<StatusCopyController>()),
+            new LostWorkerController(client, caches.Nodes, time, Log<LostWorkerController>()),
             new MembershipController(
                 client,
                 recorder,
@@ -199,28 +204,24 @@ internal sealed class OperatorControllerFactory(
             new DnsRenderInputsReader(caches.Nodes, caches.KubeNodes, caches.Revisions, _signers.Current).Read,
             time
         );
-        var manifests = Owned(
-            new ManifestsController(
-                client,
-                new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes, caches.ConfigMaps, caches.OtherSecrets),
-                work => administrate("manifests", work),
-                addons.ReadSetsAsync,
-                progress.Waves,
-                time,
-                Log<ManifestsController>()
-            )
+        var manifests = new ManifestsController(
+            client,
+            new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes, caches.ConfigMaps, caches.OtherSecrets),
+            work => administrate("manifests", work),
+            addons.ReadSetsAsync,
+            progress.Waves,
+            time,
+            Log<ManifestsController>()
         );
         var outcomes = new ClusterHealthRule(client, manifests.Resync, time);
-        var addOnWaves = Owned(
-            new AddOnController(
-                client,
-                new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes, caches.RevisionSecrets),
-                addons,
-                progress.Waves,
-                manifests.Resync,
-                time,
-                Log<AddOnController>()
-            )
+        var addOnWaves = new AddOnController(
+            client,
+            new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes, caches.RevisionSecrets),
+            addons,
+            progress.Waves,
+            manifests.Resync,
+            time,
+            Log<AddOnController>()
         );
         manifests.Applied = addOnWaves.Refresh;
         var updates = services.Updates(
@@ -229,98 +230,84 @@ internal sealed class OperatorControllerFactory(
         return
         [
             new ClusterHealthMonitor(outcomes, new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes), time),
-            Owned(
-                new RevisionController(
-                    client,
-                    recorder,
-                    caches.ForSpec,
-                    ofSpec,
-                    new RevisionsOnDisk(paths),
-                    _signers.Current,
-                    time,
-                    Log<RevisionController>()
-                )
+            new RevisionController(
+                client,
+                recorder,
+                caches.ForSpec,
+                ofSpec,
+                new RevisionsOnDisk(paths),
+                _signers.Current,
+                time,
+                Log<RevisionController>()
             ),
-            Owned(
-                new RolloutController(
-                    client,
-                    new(caches.ControlPlanes, caches.Nodes, caches.RevisionSecrets, caches.Revisions),
-                    new EtcdGateStore(pool),
-                    progress,
-                    time,
-                    Log<RolloutController>()
-                )
-                {
-                    BackupDelay = upgrades.Delay,
-                }
-            ),
-            Owned(
-                new ControlPlaneStatusController(
-                    client,
-                    caches.ForSpec,
-                    caches.Clocks,
-                    ofSpec,
-                    progress,
-                    [
-                        outcomes,
-                        new ConfigurationRiskNoticeRule(caches.KubeNodes.List),
-                        new EndpointReachableRule(caches.Nodes.List),
-                        .. BackupController.Conditions(caches.Clocks.OffsetOf),
-                        new ManifestsAppliedRule(() => manifests.Report),
-                        new NodePoolsConditionRule(() => caches.Pools.HasSynced ? caches.Pools.List() : null, caches.Nodes.List),
-                        new SpareNodeNoticeRule(),
-                        new UpdateAvailableRule(),
-                        new UpdateBlockedRule(),
-                    ],
-                    state,
-                    time,
-                    Log<ControlPlaneStatusController>()
-                )
+            new RolloutController(
+                client,
+                new(caches.ControlPlanes, caches.Nodes, caches.RevisionSecrets, caches.Revisions),
+                new EtcdGateStore(pool),
+                progress,
+                time,
+                Log<RolloutController>()
+            )
+            {
+                BackupDelay = upgrades.Delay,
+            },
+            new ControlPlaneStatusController(
+                client,
+                caches.ForSpec,
+                caches.Clocks,
+                ofSpec,
+                progress,
+                [
+                    outcomes,
+                    new ConfigurationRiskNoticeRule(caches.KubeNodes.List),
+                    new EndpointReachableRule(caches.Nodes.List),
+                    .. BackupController.Conditions(caches.Clocks.OffsetOf),
+                    new ManifestsAppliedRule(() => manifests.Report),
+                    new NodePoolsConditionRule(() => caches.Pools.HasSynced ? caches.Pools.List() : null, caches.Nodes.List),
+                    new SpareNodeNoticeRule(),
+                    new UpdateAvailableRule(),
+                    new UpdateBlockedRule(),
+                ],
+                state,
+                time,
+                Log<ControlPlaneStatusController>()
             ),
             manifests,
             addOnWaves,
-            Owned(
-                new UpdateController(
-                    client,
-                    recorder,
-                    new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes, caches.Pools, caches.RevisionSecrets, caches.Revisions),
-                    progress,
-                    updates,
-                    time,
-                    Log<UpdateController>()
-                )
+            new UpdateController(
+                client,
+                recorder,
+                new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes, caches.Pools, caches.RevisionSecrets, caches.Revisions),
+                progress,
+                updates,
+                time,
+                Log<UpdateController>()
             ),
-            Owned(new TrialController(client, recorder, caches.ForSpec, updates.Verify, time, Log<TrialController>())),
-            Owned(
-                new NodePoolController(
-                    client,
-                    new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes, caches.Pools, caches.OtherSecrets),
-                    progress.Waves,
-                    facts.ClusterId,
-                    time,
-                    Log<NodePoolController>()
-                )
+            new TrialController(client, recorder, caches.ForSpec, updates.Verify, time, Log<TrialController>()),
+            new NodePoolController(
+                client,
+                new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes, caches.Pools, caches.OtherSecrets),
+                progress.Waves,
+                facts.ClusterId,
+                time,
+                Log<NodePoolController>()
             ),
-            Owned(
-                new DrainController(
-                    client,
-                    new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes, caches.Pools),
-                    time,
-                    Log<DrainController>()
-                )
+            new DrainController(
+                client,
+                new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes, caches.Pools),
+                time,
+                Log<DrainController>()
             ),
-            Owned(new NodeLabelController(client, caches.ControlPlanes, caches.Nodes, caches.KubeNodes, time, Log<NodeLabelController>())),
-            Owned(
-                new NodeAddressController(
-                    client,
-                    recorder,
-                    caches.Nodes,
-                    DuplicateNodeProbe.Of(paths, time).AnswersAsync,
-                    time,
-                    Log<NodeAddressController>()
-                )
+            new NodeLabelController(client, caches.ControlPlanes, caches.Nodes, caches.KubeNodes, time, Log<NodeLabelController>()),
+            new NodeAddressController(
+                client,
+                recorder,
+                caches.Nodes,
+                DuplicateNodeProbe.Of(paths, time).AnswersAsync,
+                time,
+                Log<NodeAddressController>()
             ),
-            Owned(new HistoryController(client, caches.ControlPlanes, caches.Nodes, time, Log<HistoryController>())),
+            new HistoryController(client, caches.ControlPlanes, caches.Nodes, time, Log<HistoryController>()),
             new ServiceEndpointsController(
                 client,
                 caches.ControlPlanes,

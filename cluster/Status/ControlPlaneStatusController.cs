@@ -114,7 +114,13 @@ public sealed partial class ControlPlaneStatusController : ControlPlaneControlle
         if (isNew && _throttle.DelayOf(patch) is { } delay)
             return ReconcileResult.After(delay);
 
-        await WriteAsync(isNew ? patch : [], cancellationToken);
+        var written = isNew ? patch.DeepClone().AsObject() : [];
+
+        // The cache may still have a deleted ControlPlane. This field would keep its successor from getting the status back.
+        if (status.ProvenGeneration == controlPlane.Status?.ProvenGeneration)
+            written.Remove("provenGeneration");
+
+        await WriteAsync(written, cancellationToken);
         _throttle.Written(patch);
         LogTransitions(controlPlane.Status, status);
         return ReconcileResult.After(PollInterval);

@@ -16,6 +16,7 @@ public static class WellKnownEtcdKeys
     public const string Secrets = Root + "secrets/";
     public const string ConfigMaps = Root + "configmaps/";
     public const string History = ConfigMaps + "cpctl-system/history";
+    public const string StatusCopy = ConfigMaps + "cpctl-system/status-copy";
     public const string Pods = Root + "pods/";
     public const string Events = Root + "events/";
     public const string Leases = Root + "leases/";

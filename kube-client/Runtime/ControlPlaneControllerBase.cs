@@ -9,6 +9,8 @@ namespace Cpctl.KubeClient.Runtime;
 /// </summary>
 public abstract class ControlPlaneControllerBase : KeyedController<string>
 {
+    private static readonly TimeSpan IncompleteInterval = TimeSpan.FromMilliseconds(200);
+
     private readonly Informer<ControlPlane> _controlPlanes;
     private readonly TimeSpan _debounce;
 
@@ -31,14 +33,17 @@ public abstract class ControlPlaneControllerBase : KeyedController<string>
 
     protected sealed override IEnumerable<string> InitialKeys => [ControlPlane.OnlyName];
 
+    /// <summary>Whether the controller waits while the ControlPlane <see cref="Informer{T}.IsIncomplete"/>.</summary>
+    protected virtual bool NeedsCompleteObject => true;
+
     public sealed override Task<ReconcileResult> ReconcileAsync(string name, CancellationToken cancellationToken) =>
         ReconcileAsync(cancellationToken);
 
     /// <summary>Reconciles once; does nothing while there is no ControlPlane.</summary>
     public async Task<ReconcileResult> ReconcileAsync(CancellationToken cancellationToken) =>
-        _controlPlanes.Get(null, ControlPlane.OnlyName) is { } controlPlane
-            ? await ReconcileAsync(controlPlane, cancellationToken)
-            : ReconcileResult.Done;
+        _controlPlanes.Get(null, ControlPlane.OnlyName) is not { } controlPlane ? ReconcileResult.Done
+        : NeedsCompleteObject && _controlPlanes.IsIncomplete(controlPlane) ? ReconcileResult.After(IncompleteInterval)
+        : await ReconcileAsync(controlPlane, cancellationToken);
 
     protected abstract Task<ReconcileResult> ReconcileAsync(ControlPlane controlPlane, CancellationToken cancellationToken);
 

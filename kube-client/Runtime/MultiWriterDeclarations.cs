@@ -18,7 +18,7 @@ public static class MultiWriterDeclarations
         )
         {
             Sharing =
-                "A join creates it and a removal deletes it. A deleted CRD loses only those of workers, and no "
+                "A join creates it and a removal deletes it. They come back after their CRD was deleted, and no "
                 + "etcd member is removed meanwhile",
         };
 

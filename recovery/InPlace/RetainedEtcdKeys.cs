@@ -26,6 +26,7 @@ internal static class RetainedEtcdKeys
         // Keep the static pod revisions, so that no number is reused. Keep the cluster's keys, which are encrypted for today's nodes.
         WellKnownEtcdKeys.Revisions,
         WellKnownEtcdKeys.Signers,
+        WellKnownEtcdKeys.StatusCopy,
         .. ObjectsKeptOnRestore.Revocable,
         // Keep cpctl's history of operations, so that users can still see what led to the restore.
         WellKnownEtcdKeys.History,

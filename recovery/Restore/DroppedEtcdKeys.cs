@@ -32,6 +32,8 @@ internal static class DroppedEtcdKeys
         WellKnownEtcdKeys.Signers,
         // Drop the operation history: it belongs to the old machines, and some of its operations would never finish.
         WellKnownEtcdKeys.History,
+        // The restore itself decides which parts of the status stay.
+        WellKnownEtcdKeys.StatusCopy,
     ];
 
     /// <summary>The etcd key prefixes of objects that are named after a control-plane node, such as its Node object.</summary>

@@ -143,6 +143,10 @@ internal sealed class ClusterKeysPhase(JoinContext joining) : IPhase
             return "there is no ControlPlane object yet";
         }
         joining.ControlPlane = EffectiveSpec.Proven(controlPlane).WithEndpointInUse();
+
+        // Only the status says which kubelet settings are proven, and a recreated ControlPlane has none at first.
+        if (joining.IsWorker && controlPlane.Status?.LatestRevision is null)
+            return "the operator has not written the ControlPlane's status yet";
         if (joining.IsWorker)
             return await MissingIdAsync(cancellationToken);
         using var key = SealingKey.LoadOrCreate(joining.Staging.Paths);

@@ -62,6 +62,28 @@ public sealed class ControlPlaneRestorerTests : IDisposable
         Assert.Null(await FindAsync());
     }
 
+    [Theory]
+    [InlineData("u1/3", true)]
+    [InlineData("u1/4", false)]
+    [InlineData("u1/3 " + PauseAnnotation.Rollout, false)]
+    [InlineData("u2/3", false)]
+    public async Task Ensure_CopyIsOld_IsUsedIfTheOperatorSawNoLaterSpec(string seen, bool isUsed)
+    {
+        Put("v1.20.2");
+        await EnsureAsync();
+        await DeleteAsync();
+        _time.Advance(TimeSpan.FromHours(1));
+        Define(_time.GetUtcNow());
+        _api.Put(
+            "configmaps",
+            ObjectManifestBuilder.OfConfigMap("status-copy", "cpctl-system", new() { ["formatVersion"] = "1", ["spec"] = seen })
+        );
+
+        await EnsureAsync();
+
+        Assert.Equal(isUsed, await FindAsync() is not null);
+    }
+
     [Fact]
     public async Task Ensure_SomebodyMadeItAnewMeanwhile_StaysHis()
     {
@@ -96,6 +118,7 @@ public sealed class ControlPlaneRestorerTests : IDisposable
                 {
                     Name = ControlPlane.OnlyName,
                     Uid = "u1",
+                    Generation = 3,
                     CreationTimestamp = Made,
                     Annotations = new Dictionary<string, string> { ["team"] = "a", ["cpctl.dev/rotate"] = "cluster" },
                 },

@@ -33,6 +33,7 @@ internal sealed class ClusterObjects
         "configmaps kube-system/extension-apiserver-authentication",
         "configmaps cpctl-system/own-objects",
         "configmaps cpctl-system/history",
+        "configmaps cpctl-system/status-copy",
         // These contain the cluster's endpoint, which may be another machine's address now.
         "configmaps kube-system/kube-proxy",
         "controllerrevisions kube-system/kube-proxy-",

@@ -19,7 +19,7 @@ internal sealed class Deletions(Truth truth)
     /// <summary>The plurals stand for their CRDs.</summary>
     public static IReadOnlyList<string> Targets { get; } = [Signers, Cluster, Clusters, ResourceTypes.ControlPlaneNodes.Plural];
 
-    /// <summary>Deleting a worker's ControlPlaneNode revokes its identity, so cpctl does not bring it back.</summary>
+    /// <summary>The workers whose objects went with the CRD. A second fault can keep the operator from bringing them back.</summary>
     public List<string> LostWorkers { get; } = [];
 
     /// <returns>What the administrator does afterwards; null if nothing was deleted.</returns>
@@ -57,7 +57,7 @@ internal sealed class Deletions(Truth truth)
     }
 
     /// <summary>Applies the ControlPlane as it was before the last deletion.</summary>
-    public void ApplyIfMissing()
+    private void ApplyIfMissing()
     {
         if (
             _file is not null

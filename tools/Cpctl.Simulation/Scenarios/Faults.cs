@@ -53,9 +53,6 @@ internal sealed class Faults(Truth truth)
     /// <summary>Whether no fault is under way, apart from <see cref="Losses"/>.</summary>
     public bool IsCalm => _passing == 0;
 
-    /// <summary>Whether a deletion has taken a status, in which cpctl records its canaries.</summary>
-    public bool HasErasedStatus { get; private set; }
-
     public bool HasWiped(MemberEntry member) => _wiped.Contains(member);
 
     /// <summary>Whether a fault has ended this process, or may be about to.</summary>
@@ -170,9 +167,8 @@ internal sealed class Faults(Truth truth)
                 all.ForEach(one => one.Broken.Add(ComponentNames.Operator));
                 all.ForEach(one => Kill(one, ComponentNames.Operator));
                 return () => all.ForEach(one => one.Broken.Remove(ComponentNames.Operator));
-            case "delete" when Deletions.Begin(fault.What) is { } applyAgain:
-                HasErasedStatus |= fault.What != Deletions.Signers;
-                return applyAgain;
+            case "delete":
+                return Deletions.Begin(fault.What);
             case "isolate":
                 return Cut([machine], [.. _world.Machines.Where(other => other != machine)]);
             case "cut-link" when others.Count > 0:
@@ -187,7 +183,8 @@ internal sealed class Faults(Truth truth)
             case "watch-lag" when watches.Lag == TimeSpan.Zero:
                 return Set(lag => watches.Lag = lag, amount, TimeSpan.Zero);
             case "lost-answers" when network.LostAnswers == 0:
-                return Set(count => network.LostAnswers = count, (int)fault.Amount, 0);
+                network.LostAnswers = (int)fault.Amount;
+                return () => (Count, network.LostAnswers) = (network.LostAnswers == (int)fault.Amount ? Count - 1 : Count, 0);
             case "slow-network" when network.ExtraLatency == TimeSpan.Zero:
                 return Set(latency => network.ExtraLatency = latency, amount, TimeSpan.Zero);
             case "wrong-clock" when machine.ClockOffset == TimeSpan.Zero:

@@ -10,7 +10,7 @@ using Cpctl.StaticPods.RevisionStorage;
 namespace Cpctl.Simulation.Scenarios;
 
 /// <summary>A fatal change reaches one node only, and a node calls a revision good only if it has run it and it can work.</summary>
-internal sealed class ProofRule(Truth truth, Faults faults)
+internal sealed class ProofRule(Truth truth)
 {
     /// <summary>The node that got a fatal flag first. Each revision has its own canary, as cpctl can't know which flag is fatal.</summary>
     private readonly Dictionary<(string Flag, long? Revision), Machine> _canaries = [];
@@ -55,7 +55,7 @@ internal sealed class ProofRule(Truth truth, Faults faults)
 
     private void Reached(Machine machine, string? flag)
     {
-        if (flag is null || faults.HasErasedStatus)
+        if (flag is null)
             return;
 
         // A demoted canary has the flag until its new agent writes the kubelet's files.
@@ -92,7 +92,7 @@ internal sealed class ProofRule(Truth truth, Faults faults)
             return null;
 
         var files = revision.Content.Files;
-        if (files.FirstOrDefault(file => IsFatal(file.Text)) is { } fatal && (HasControlPlane(machine) || !faults.HasErasedStatus))
+        if (files.FirstOrDefault(file => IsFatal(file.Text)) is { } fatal)
             return $"{fatal.Path} has a fatal flag";
 
         var pods = files

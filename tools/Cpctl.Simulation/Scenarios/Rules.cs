@@ -22,7 +22,7 @@ internal sealed class Rules(Truth truth, Faults faults, Aim aim)
 
     public QuorumRule Quorum { get; } = new(truth, faults, aim);
 
-    public ProofRule Proof { get; } = new(truth, faults);
+    public ProofRule Proof { get; } = new(truth);
 
     public TrialRule Trial { get; } = new(truth, faults);
 

@@ -89,13 +89,8 @@ internal sealed class Settling(Truth truth, Faults faults, Administrator adminis
 
         await administrator.Backups.FinishAsync();
 
-        // The nodes' copies of a deleted ControlPlane expire if another fault delays its return. The manual then says to apply the file.
-        for (var minutes = 0; minutes < 10 && faults.Count > 1 && truth.ControlPlane.Metadata.Uid is null; minutes++)
-        {
+        for (var minutes = 0; minutes < 10 && truth.ControlPlane.Metadata.Uid is null; minutes++)
             await truth.World.DelayAsync(60, cancellationToken);
-            if (minutes >= 3)
-                faults.Deletions.ApplyIfMissing();
-        }
 
         await administrator.RepairAsync();
         var (began, remedied, remedies) = (truth.Now, truth.Now, 0);
@@ -196,8 +191,8 @@ internal sealed class Settling(Truth truth, Faults faults, Administrator adminis
         truth.Nodes.Any(one => faults.Dead.Contains(one.Machine)) ? "a node stays dead"
         : truth.Nodes.Any(one => one.Machine.Broken.Exists(what => Hinders(what, one.Node))) ? "a node stays broken"
         : truth.EtcdCluster.Voters.Count() == 2 ? "two voters have none to spare"
-        : (Status.Rotation?.MovedAt ?? Status.Rotation?.TrustedAt) > truth.World.Clock.GetUtcNow() ? "a wrong clock delays a rotation"
-        : faults.Deletions.LostWorkers.Exists(name => Status.Rotation?.Waiting?.Contains(name, StringComparison.Ordinal) == true)
+        : faults.Count > 1
+        && faults.Deletions.LostWorkers.Exists(name => Status.Rotation?.Waiting?.Contains(name, StringComparison.Ordinal) == true)
             ? "a worker must join again"
         : IsLastToLeave ? "the last control-plane node can't be demoted"
         : truth.Says(ConditionTypes.SpecValid, ConditionStatus.False) ? "the spec is invalid"

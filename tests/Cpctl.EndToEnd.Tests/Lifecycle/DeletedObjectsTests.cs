@@ -1,0 +1,45 @@
+using Cpctl.DevCluster.Nodes;
+
+namespace Cpctl.EndToEnd.Tests.Lifecycle;
+
+/// <summary>Deleting cpctl's own objects takes neither an update back nor a worker's identity away.</summary>
+[Collection(FreshNodes.Collection)]
+[Trait("Category", "Nodes")]
+[Trait("Category", "Full")]
+public sealed class DeletedObjectsTests(FreshNodes fresh)
+{
+    private const string Release = "get controlplane cluster -o jsonpath='{.status.updates.target.name} {.status.latestRevision}'";
+
+    [Fact]
+    public Task Cluster_LosesItsObjectsAndTheirDefinitions_KeepsItsUpdateAndItsWorker() =>
+        fresh.WithWorkstationAsync(async workstation =>
+        {
+            await using var cluster = new LongLivedCluster(fresh, workstation);
+            cluster.ShortenDrains();
+            await cluster.InstallAsync(fresh.Toolchain.CpctlImage!, nodes: 1);
+            await cluster.UpdateAutomaticallyAsync();
+            var (first, worker) = (cluster.First, cluster.Workers[0]);
+            var release = await first.KubectlAsync(Release);
+
+            await first.KubectlAsync("get controlplane cluster -o json > /run/cluster.json");
+            await first.KubectlAsync("replace --force -f /run/cluster.json");
+            await cluster.CheckAsync();
+            Assert.Equal(release, await first.KubectlAsync(Release));
+
+            await first.KubectlAsync("delete crd controlplanes.cpctl.dev controlplanenodes.cpctl.dev");
+            await Eventually.HoldsAsync("the worker reports again", LongLivedCluster.Limit, async () =>
+                await first.KubectlAsync($"get controlplanenode {worker.Name} -o jsonpath='{{.status.phase}}'") is "Ready"
+                    ? null
+                    : "not yet"
+            );
+            await cluster.CheckAsync();
+            Assert.Equal(release, await first.KubectlAsync(Release));
+
+            var certificates = await CertificatesAsync(worker);
+            (await first.CpctlAsync("certs", "renew", "--node", worker.Name)).EnsureSuccess();
+            Assert.NotEqual(certificates, await CertificatesAsync(worker));
+        });
+
+    private static Task<string> CertificatesAsync(Node node) =>
+        node.BashAsync("find -L /var/lib/cpctl /etc/kubernetes -name '*.crt' -exec cat {} + | sha256sum");
+}
