@@ -1,13 +1,12 @@
-using Cpctl.DevCluster.Nodes;
-
 namespace Cpctl.EndToEnd.Tests.Lifecycle;
 
 /// <summary>Deleting cpctl's own objects takes neither an update back nor a worker's identity away.</summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Nodes")]
 [Trait("Category", "Full")]
-public sealed class DeletedObjectsTests(FreshNodes fresh)
+public sealed class DeletedDefinitionsTests(FreshNodes fresh)
 {
+    private const string Certificate = "/var/lib/kubelet/pki/kubelet.crt";
     private const string Release = "get controlplane cluster -o jsonpath='{.status.updates.target.name} {.status.latestRevision}'";
 
     [Fact]
@@ -35,11 +34,9 @@ public sealed class DeletedObjectsTests(FreshNodes fresh)
             await cluster.CheckAsync();
             Assert.Equal(release, await first.KubectlAsync(Release));
 
-            var certificates = await CertificatesAsync(worker);
-            (await first.CpctlAsync("certs", "renew", "--node", worker.Name)).EnsureSuccess();
-            Assert.NotEqual(certificates, await CertificatesAsync(worker));
+            await worker.BashAsync($"rm {Certificate}");
+            await Eventually.HoldsAsync("the worker gets a certificate with its former uid", LongLivedCluster.Limit, async () =>
+                await worker.BashAsync($"test -s {Certificate} && echo there; true") is "there" ? null : "it has none"
+            );
         });
-
-    private static Task<string> CertificatesAsync(Node node) =>
-        node.BashAsync("find -L /var/lib/cpctl /etc/kubernetes -name '*.crt' -exec cat {} + | sha256sum");
 }
