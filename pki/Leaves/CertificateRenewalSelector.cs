@@ -28,7 +28,8 @@ internal static class CertificateRenewalSelector
                 ExitCode.BadInput,
                 node is null ? "there is no control-plane node" : $"there is no control-plane node {node}",
                 $"control-plane nodes are {string.Join(", ", candidates.Select(other => other.Metadata.Name))}",
-                "The certificates of workers renew automatically. To renew one now, delete it on the worker."
+                "The certificates of workers renew automatically. "
+                    + "To renew a kubelet's now, delete it on the worker, together with its copy below /var/lib/cpctl/credentials/spare."
             );
         }
 

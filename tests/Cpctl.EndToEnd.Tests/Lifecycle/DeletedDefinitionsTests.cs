@@ -34,9 +34,9 @@ public sealed class DeletedDefinitionsTests(FreshNodes fresh)
             await cluster.CheckAsync();
             Assert.Equal(release, await first.KubectlAsync(Release));
 
-            await worker.BashAsync($"rm {Certificate}");
+            await worker.BashAsync($"rm /var/lib/cpctl/credentials/spare{Certificate} {Certificate}");
             await Eventually.HoldsAsync("the worker gets a certificate with its former uid", LongLivedCluster.Limit, async () =>
-                await worker.BashAsync($"test -s {Certificate} && echo there; true") is "there" ? null : "it has none"
+                await worker.BashAsync($"test -s {Certificate} && printf there; true") is "there" ? null : "it has none"
             );
         });
 }
