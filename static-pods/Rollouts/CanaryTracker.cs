@@ -142,10 +142,14 @@ public sealed record CanaryTracker(
     /// Returns a canary node's problem; null if it has none. A new canary counts as "not heard from" until its next heartbeat, which clears
     /// that problem even if the node has left its pool.
     /// </summary>
-    private string? ProblemOf(CanaryNodeRecord canary) =>
-        canary.Problem is null or Unheard && All.FirstOrDefault(node => Is(canary, node)) is { } present
-            ? Trouble(canary, present) ?? (NeedsResult ? "it had not finished trying the change" : null)
-            : canary.Problem;
+    private string? ProblemOf(CanaryNodeRecord canary)
+    {
+        var problem =
+            canary.Problem is null or Unheard && All.FirstOrDefault(node => Is(canary, node)) is { } present
+                ? Trouble(canary, present)
+                : canary.Problem;
+        return problem ?? (NeedsResult ? "it had not finished trying the change" : null);
+    }
 
     private string? Trouble(CanaryNodeRecord canary, ControlPlaneNode node) =>
         Outage(node) ?? (node.Status?.LastHeartbeat > canary.Since ? null : Unheard);

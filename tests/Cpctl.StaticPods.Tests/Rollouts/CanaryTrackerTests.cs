@@ -256,7 +256,7 @@ public sealed class CanaryTrackerTests
     }
 
     [Fact]
-    public async Task Revision_FirstNodeLeavesWhileItIsHealthy_GoesOn()
+    public async Task Revision_FirstNodeIsDeletedBeforeItsResult_Stops()
     {
         await BeginRevisionAsync();
         await PassRevisionsAsync(10);
@@ -264,7 +264,7 @@ public sealed class CanaryTrackerTests
         await LeaveAsync("deleted", NodeRoles.ControlPlane);
         await PassRevisionsAsync(1);
 
-        Assert.Equal([3, 1], Targets("n2", "n3"));
+        Assert.Equal([1, 1], Targets("n2", "n3"));
     }
 
     [Fact]
