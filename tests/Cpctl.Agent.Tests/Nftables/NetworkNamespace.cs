@@ -20,9 +20,12 @@ internal sealed class NetworkNamespace : IDisposable
     /// </exception>
     public static NetworkNamespace Create()
     {
+        // During duplicate address detection, a router has no link-local address to solicit its neighbors with, and reports no route.
+        const string setUp = "echo 0 > /proc/sys/net/ipv6/conf/default/accept_dad; ip link set lo up";
+
         // The line comes once the namespace is there; cat then waits until its input is closed, which also happens when this process dies.
         var holder = Process.Start(
-            new ProcessStartInfo("unshare", ["--net", "sh", "-c", "ip link set lo up; echo ready; exec cat"])
+            new ProcessStartInfo("unshare", ["--net", "sh", "-c", $"{setUp}; echo ready; exec cat"])
             {
                 UseShellExecute = false,
                 RedirectStandardInput = true,

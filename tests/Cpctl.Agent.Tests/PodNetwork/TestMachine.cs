@@ -27,7 +27,7 @@ internal sealed class TestMachine : IPodRoutes, IDisposable
             Nft = new([.. _network.Enter, "nft"], TimeProvider.System),
             Routes = this,
         };
-        Run("cd /proc/sys/net; echo 0 > ipv6/conf/default/accept_dad; echo 1 > ipv4/conf/all/rp_filter");
+        Run("echo 1 > /proc/sys/net/ipv4/conf/all/rp_filter");
     }
 
     public NodePaths Paths => _files.Paths;

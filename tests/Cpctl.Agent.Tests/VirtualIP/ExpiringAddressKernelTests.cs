@@ -22,7 +22,7 @@ public sealed class ExpiringAddressKernelTests : IDisposable
         foreach (var (network, name, number) in new[] { (_here, "v0", 1), (_there, "v1", 2) })
         {
             Run(network, $"ip addr add 10.0.0.{number}/24 dev {name} && ip addr add fd00::{number}/64 dev {name} nodad");
-            Run(network, $"echo 0 > /proc/sys/net/ipv6/conf/{name}/accept_dad && ip link set {name} up");
+            Run(network, $"ip link set {name} up");
         }
 
         // The kernel adds a link-local address when the cable carries frames.
