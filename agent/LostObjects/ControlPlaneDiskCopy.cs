@@ -7,7 +7,7 @@ namespace Cpctl.Agent.LostObjects;
 
 /// <summary>
 /// Keeps a copy of the ControlPlane on this node's disk, so that the object can be restored after it was deleted along with its CRD. The
-/// file's modification time records when the object was last seen.
+/// file is an API object with its apiVersion. Its modification time records when the object was last seen.
 /// </summary>
 public sealed class ControlPlaneDiskCopy(NodePaths paths, TimeProvider time)
 {
@@ -16,6 +16,8 @@ public sealed class ControlPlaneDiskCopy(NodePaths paths, TimeProvider time)
     /// older copy comes from a node that was off or could not reach the API, and may be outdated.
     /// </summary>
     internal static readonly TimeSpan Fresh = TimeSpan.FromMinutes(3);
+
+    internal bool IsFresh => time.GetUtcNow() - new DateTimeOffset(File.GetLastWriteTimeUtc(paths.ControlPlaneFile)) <= Fresh;
 
     /// <summary>Saves a copy of the ControlPlane on this node's disk. Call it each time the object is read from the API.</summary>
     public void Keep(ControlPlane controlPlane)
@@ -41,8 +43,7 @@ public sealed class ControlPlaneDiskCopy(NodePaths paths, TimeProvider time)
 
     /// <summary>The ControlPlane as saved on this node's disk; null when there is no copy or it is too old.</summary>
     /// <exception cref="InvalidDataException">The file is damaged.</exception>
-    public ControlPlane? Recent() =>
-        time.GetUtcNow() - new DateTimeOffset(File.GetLastWriteTimeUtc(paths.ControlPlaneFile)) > Fresh ? null : Last();
+    public ControlPlane? Recent() => IsFresh ? Last() : null;
 
     /// <summary>The saved ControlPlane with the versions of its automatic update, however old; null when there is no copy.</summary>
     /// <exception cref="InvalidDataException">The file is damaged.</exception>

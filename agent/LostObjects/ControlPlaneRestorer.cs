@@ -24,7 +24,7 @@ public sealed partial class ControlPlaneRestorer(
     {
         if (await client.TryGetAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, cancellationToken) is { } present)
             copy.Keep(present);
-        else if (copy.Last() is { } lost)
+        else if (copy.AsWritten() is { } lost)
             await administrate(admin => MakeAsync(admin, lost, cancellationToken));
     }
 
@@ -34,13 +34,15 @@ public sealed partial class ControlPlaneRestorer(
         if (definedAt is not { } defined || !WasDeletedWithCrd(lost, defined))
             return;
         var status = await StatusCopy.ReadAsync(admin, cancellationToken);
-        if (copy.Recent() is null && !StatusCopy.IsOf(status, lost))
+        if (!copy.IsFresh && !StatusCopy.IsOf(status, lost))
             return;
 
         // The versions of an automatic update return with the status. If that is lost too, the spec must prevent a downgrade.
         var again = lost with
         {
-            Spec = status is null ? lost.Spec : copy.AsWritten()!.Spec,
+            Spec = StatusCopy.Parse(status)?.Updates is null
+                ? EffectiveSpec.WithVersions(lost.Spec, lost.Status?.Updates?.Target)
+                : lost.Spec,
             Status = null,
             Metadata = lost.Metadata with { CreationTimestamp = null, Uid = null, Generation = null },
         };

@@ -34,6 +34,10 @@ public static class StatusCopy
     /// <summary>Whether the given spec and its pauses are the last that the operator has seen.</summary>
     public static bool IsOf(ConfigMap? copy, ControlPlane cluster) => Value(copy, "spec") == SpecId(cluster);
 
+    /// <summary>Returns the copied status; null if the copy is missing, damaged or of a later format.</summary>
+    public static ControlPlaneStatus? Parse(ConfigMap? copy) =>
+        JsonRecordReader.TryRead(Value(copy, "status.json"), ApiJson.Default.ControlPlaneStatus);
+
     /// <summary>Returns the ConfigMap's data. A canary's record is left out once its change was retried.</summary>
     internal static JsonObject Write(ControlPlane cluster)
     {
@@ -49,7 +53,7 @@ public static class StatusCopy
     /// <summary>Returns the status with which a recreated ControlPlane begins. A damaged copy, or a later format, adds nothing.</summary>
     internal static JsonObject Restore(ConfigMap? copy, ControlPlane recreated)
     {
-        var stored = JsonRecordReader.TryRead(Value(copy, "status.json"), ApiJson.Default.ControlPlaneStatus) ?? new();
+        var stored = Parse(copy) ?? new();
 
         // A trial's time begins again. A pause may have held it, and nobody could undo it without the object.
         if (stored.Upgrade?.Trial is { IsOpen: true } trial)

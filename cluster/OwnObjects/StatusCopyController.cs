@@ -33,7 +33,6 @@ public sealed partial class StatusCopyController : ControlPlaneControllerBase
         (_client, _maps) = (client, maps);
         Follow(controlPlanes);
         Follow(maps, change => change.Object.Metadata.Name == WellKnownNames.StatusCopy);
-        controlPlanes.IsIncomplete = cluster => cluster.Status?.ProvenGeneration is null && (!maps.HasSynced || Cached is not null);
     }
 
     public static ControllerAccessDeclaration Declaration { get; } =
@@ -74,6 +73,17 @@ public sealed partial class StatusCopyController : ControlPlaneControllerBase
         return ReconcileResult.Done;
     }
 
+    private static void ReportLoss() =>
+        FailureTracker.Current?.Notice(
+            "restoring the status of the recreated ControlPlane",
+            new FailingActivityStatus
+            {
+                Error = $"the ConfigMap {WellKnownNames.StatusCopy} was unusable, so failed changes and automatic updates are forgotten",
+                Remedy = "Check that the spec has the versions and settings that you want; `cpctl rollout pause` holds changes meanwhile.",
+            },
+            TimeSpan.FromHours(1)
+        );
+
     private async Task SaveAsync(JsonObject data, CancellationToken cancellationToken)
     {
         var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(data.ToJsonString())));
@@ -96,6 +106,8 @@ public sealed partial class StatusCopyController : ControlPlaneControllerBase
         {
             await _client.MergePatchStatusAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, patch, cancellationToken);
             LogRestored(Logger, string.Join(", ", patch["status"]!.AsObject().Select(field => field.Key)));
+            if (StatusCopy.Parse(copy) is null)
+                ReportLoss();
         }
         catch (KubernetesApiException e) when (e.Status == HttpStatusCode.UnprocessableEntity && copy is not null)
         {

@@ -57,8 +57,8 @@ public sealed partial class Informer<T>(
     /// </summary>
     public Func<T, T, bool>? IsRoutine { get; init; }
 
-    /// <summary>Set by a controller that must complete a cached object before others act on it.</summary>
-    public Func<T, bool> IsIncomplete { get; set; } = _ => false;
+    /// <summary>Whether one controller must still complete a cached object before the others act on it.</summary>
+    public Func<T, bool> IsIncomplete { get; init; } = _ => false;
 
     /// <summary>Whether the first list is complete.</summary>
     public bool HasSynced => _synced.Task.IsCompletedSuccessfully;

@@ -22,7 +22,11 @@ public sealed class ClusterCaches
             new(client, type, options, time, loggers.CreateLogger<Informer<T>>()) { Transform = transform, IsRoutine = isRoutine };
 
         Clocks = clocks;
-        ControlPlanes = Of(ResourceTypes.ControlPlanes, new InformerOptions(), EffectiveSpec.Of);
+        ControlPlanes = new(client, ResourceTypes.ControlPlanes, new(), time, loggers.CreateLogger<Informer<ControlPlane>>())
+        {
+            Transform = EffectiveSpec.Of,
+            IsIncomplete = AwaitsStatusCopy,
+        };
 
         // Cap the back-off of the ControlPlaneNode watch, because after an outage all heartbeats look overdue until the watch resumes.
         Nodes = Of(
@@ -95,4 +99,9 @@ public sealed class ClusterCaches
     /// </summary>
     public ReleaseVersion? WantedEtcd() =>
         ControlPlanes.Get(null, ControlPlane.OnlyName)?.Status?.LatestRevision is { } latest ? Revisions.EtcdOf(latest) : null;
+
+    /// <summary>Whether the ControlPlane may have been recreated, and has yet to get its former status.</summary>
+    private bool AwaitsStatusCopy(ControlPlane cluster) =>
+        cluster.Status?.ProvenGeneration is null
+        && (!ConfigMaps.HasSynced || ConfigMaps.Get(WellKnownNames.SystemNamespace, WellKnownNames.StatusCopy) is not null);
 }

@@ -84,6 +84,26 @@ public sealed class ControlPlaneRestorerTests : IDisposable
         Assert.Equal(isUsed, await FindAsync() is not null);
     }
 
+    [Theory]
+    [InlineData("1", """{"updates":{"target":{"kubernetes":"v1.34.3"}}}""", "v1.34.1")]
+    [InlineData("2", """{"updates":{"target":{"kubernetes":"v1.34.3"}}}""", "v1.34.3")]
+    [InlineData("1", "{}", "v1.34.3")]
+    [InlineData("1", "{", "v1.34.3")]
+    public async Task Ensure_AfterAnAutomaticUpdate_SpecHasItUnlessTheStatusCopyDoes(string format, string status, string version)
+    {
+        var saved = JsonRecordReader.Load(ReleaseFixture.PathOf("", "control-plane-copy-v1beta1.json"), ApiJson.Default.ControlPlane);
+        new ControlPlaneDiskCopy(_node.Paths, _time).Keep(saved!);
+        Define(_time.GetUtcNow());
+        _api.Put(
+            "configmaps",
+            ObjectManifestBuilder.OfConfigMap("status-copy", "cpctl-system", new() { ["formatVersion"] = format, ["status.json"] = status })
+        );
+
+        await EnsureAsync();
+
+        Assert.Equal(version, (await FindAsync())!.Spec.Version);
+    }
+
     [Fact]
     public async Task Ensure_SomebodyMadeItAnewMeanwhile_StaysHis()
     {

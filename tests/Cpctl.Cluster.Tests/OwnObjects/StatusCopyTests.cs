@@ -2,6 +2,9 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Cluster.OwnObjects;
+using Cpctl.KubeClient.Runtime;
+using Cpctl.TestSupport;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Cpctl.Cluster.Tests.OwnObjects;
 
@@ -56,6 +59,29 @@ public sealed class StatusCopyTests
         _stored[key] = value;
 
         Assert.Equal("""{"provenGeneration":0}""", Restore().ToJsonString());
+    }
+
+    [Theory]
+    [InlineData("1", 0)]
+    [InlineData("2", 1)]
+    public async Task Reconcile_Recreated_WarnsOnlyOfAnUnusableCopy(string format, int warnings)
+    {
+        var cluster = new FakeCluster(TestSpecs.Spec());
+        _stored["formatVersion"] = format;
+        cluster.Kubernetes.Put("configmaps", ObjectManifestBuilder.OfConfigMap("status-copy", "cpctl-system", _stored));
+        FailureTracker.Current = new(cluster.Time);
+
+        await cluster.WithAsync(async caches =>
+        {
+            var logger = NullLogger<StatusCopyController>.Instance;
+            using var sut = new StatusCopyController(cluster.Kubernetes, caches.ControlPlanes, caches.ConfigMaps, cluster.Time, logger);
+            Assert.True(caches.ControlPlanes.IsIncomplete(cluster.ControlPlane));
+            await sut.ReconcileAsync(TestContext.Current.CancellationToken);
+            Assert.False(caches.ControlPlanes.IsIncomplete(cluster.ControlPlane));
+        });
+        cluster.Time.Advance(FailureTracker.ReportAfter);
+
+        Assert.Equal(warnings, FailureTracker.Current.Lasting.Count);
     }
 
     private JsonObject Restore() =>
