@@ -148,8 +148,12 @@ public sealed record CanaryTracker(
             canary.Problem is null or Unheard && All.FirstOrDefault(node => Is(canary, node)) is { } present
                 ? Trouble(canary, present)
                 : canary.Problem;
-        return problem ?? (NeedsResult ? "it had not finished trying the change" : null);
+        return problem ?? (NeedsResult || HasLostItsObject(canary) ? "it had not finished trying the change" : null);
     }
+
+    /// <summary>A removal begins in etcd, so a member without its ControlPlaneNode has not left: it still tries the change.</summary>
+    private bool HasLostItsObject(CanaryNodeRecord canary) =>
+        !All.Any(node => Is(canary, node)) && Cluster.Status?.Etcd?.Members.Any(member => member.Name == canary.Node) == true;
 
     private string? Trouble(CanaryNodeRecord canary, ControlPlaneNode node) =>
         Outage(node) ?? (node.Status?.LastHeartbeat > canary.Since ? null : Unheard);

@@ -63,6 +63,21 @@ public sealed class CanaryTrackerTests
     }
 
     [Fact]
+    public async Task Machine_FirstNodeLosesItsObjectButStaysInEtcd_ReachesNoOther()
+    {
+        await BeginAsync(NodeRoles.ControlPlane, Machine);
+        var cluster = _cluster.ControlPlane;
+        cluster.Status!.Etcd = new() { Members = [new() { Name = "n1", Healthy = true }] };
+        _cluster.Kubernetes.Put(ResourceTypes.ControlPlanes, cluster);
+        await PassAsync(20);
+
+        await LeaveAsync("deleted", NodeRoles.ControlPlane);
+
+        Assert.Null(_cluster.Node("n2").Spec.PoolMachine);
+        Assert.Contains("had not finished trying", Pool.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Machine_FirstNodeIsMovedBeforeItHasReported_GoesOnWhenItReports()
     {
         await BeginAsync(NodeRoles.ControlPlane, Machine);
