@@ -63,7 +63,7 @@ public sealed partial class LostWorkerController : KeyedController<string>
         // The last leader may have stopped between a worker's object and its role.
         await _nodes.WaitForSyncAsync(cancellationToken);
         foreach (var worker in _nodes.List().Where(IsSilentSinceItsReturn))
-            await GrantAsync(worker, cancellationToken);
+            await ClusterRbac.GrantAgentAsync(_client, worker, cancellationToken);
 
         await base.RunAsync(cancellationToken);
     }
@@ -117,7 +117,10 @@ public sealed partial class LostWorkerController : KeyedController<string>
             Annotations = annotations,
         };
         await _client.TryCreateAsync(ResourceTypes.ControlPlaneNodes, lost with { Metadata = metadata, Status = null }, cancellationToken);
-        if (await _client.TryGetAsync(ResourceTypes.ControlPlaneNodes, null, metadata.Name!, cancellationToken) is not { } stored)
+        var stored = await _client.TryGetAsync(ResourceTypes.ControlPlaneNodes, null, metadata.Name!, cancellationToken);
+
+        // Another machine may have joined by that name meanwhile.
+        if (stored is null || !NodeUids.Of(stored).Contains(lost.Metadata.Uid, StringComparer.Ordinal))
             return;
 
         // Without its last report, a worker that is off would look like one that tries a change, and rollouts would wait for it.
@@ -127,15 +130,9 @@ public sealed partial class LostWorkerController : KeyedController<string>
             await _client.MergePatchStatusAsync(ResourceTypes.ControlPlaneNodes, null, metadata.Name!, patch, cancellationToken);
         }
 
-        await GrantAsync(stored, cancellationToken);
+        // The old object owned the agent's role, so the garbage collector deletes that.
+        await ClusterRbac.GrantAgentAsync(_client, stored, cancellationToken);
         LogRestored(Logger, metadata.Name!);
-    }
-
-    /// <summary>The old object owned the agent's role, so the garbage collector deletes that.</summary>
-    private async Task GrantAsync(ControlPlaneNode worker, CancellationToken cancellationToken)
-    {
-        foreach (var manifest in ClusterRbac.ForAgent(worker))
-            await _client.ApplyAsync(manifest, CrdRbacManifests.FieldManager, cancellationToken);
     }
 
     [LoggerMessage(6318, LogLevel.Warning, "The ControlPlaneNode of worker {Node} was deleted together with its definition; recreated.")]

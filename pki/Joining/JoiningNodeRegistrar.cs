@@ -14,8 +14,6 @@ namespace Cpctl.Pki.Joining;
 /// </summary>
 internal sealed class JoiningNodeRegistrar(IKubernetesClient client, NodeAddressIndex addresses)
 {
-    private const string FieldManager = "cpctl-operator";
-
     /// <summary>
     /// Binds a single-use bootstrap token to the joining node's key, so that no other node can join with it. The token stays valid for that
     /// node to fetch its certificate. If the token has a node limit instead, the node is counted against that limit.
@@ -136,12 +134,6 @@ internal sealed class JoiningNodeRegistrar(IKubernetesClient client, NodeAddress
             _ => null,
         };
 
-    private async Task GrantAsync(ControlPlaneNode node, CancellationToken cancellationToken)
-    {
-        foreach (var manifest in ClusterRbac.ForAgent(node))
-            await client.ApplyAsync(manifest, FieldManager, cancellationToken);
-    }
-
     /// <summary>Deletes a used control-plane token once the node's agent has sent a heartbeat with its own certificate.</summary>
     /// <returns>False while the node has sent no heartbeat; retry later.</returns>
     internal async Task<bool> RetireTokenAsync(CertificateSigningRequest request, CancellationToken cancellationToken)
@@ -214,7 +206,7 @@ internal sealed class JoiningNodeRegistrar(IKubernetesClient client, NodeAddress
         }
 
         addresses.Add(stored, terms.Ip);
-        await GrantAsync(stored, cancellationToken);
+        await ClusterRbac.GrantAgentAsync(client, stored, cancellationToken);
         return stored;
     }
 }

@@ -15,8 +15,8 @@ internal static class WorkerIdentityRule
     {
         var uid = NodeUidGroup.Of(facts.Request.Spec.Groups);
         List<string?> uids = facts.ControlPlaneNode is { } named ? [.. NodeUids.Of(named)] : [];
-        var current = uids.Contains(uid) ? facts.ControlPlaneNode!.Metadata.Uid : uid;
-        if (facts.Evicted.Any(evicted => evicted.Uid == uid || evicted.Uid == current || (uid is null && evicted.Name == worker)))
+        var own = uids.Contains(uid) ? uids : [uid];
+        if (facts.Evicted.Any(evicted => own.Contains(evicted.Uid) || (uid is null && evicted.Name == worker)))
             return JoinDecision.Deny("NodeEvicted", $"worker {worker} was evicted from the cluster");
 
         if (facts.ControlPlaneNode is not { Spec.Role: NodeRoles.Worker } stored)

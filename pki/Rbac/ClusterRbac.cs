@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.KubeClient;
 
 namespace Cpctl.Pki.Rbac;
 
@@ -31,6 +32,13 @@ public static class ClusterRbac
                 .Replace("UID", node.Metadata.Uid, StringComparison.Ordinal)
                 .Replace("VERSION", CpctlApiGroup.Requested, StringComparison.Ordinal)
         );
+
+    /// <summary>Applies the objects of <see cref="ForAgent"/>, as the operator.</summary>
+    public static async Task GrantAgentAsync(IKubernetesClient client, ControlPlaneNode node, CancellationToken cancellationToken)
+    {
+        foreach (var manifest in ForAgent(node))
+            await client.ApplyAsync(manifest, "cpctl-operator", cancellationToken);
+    }
 
     private static Assembly Assembly => typeof(ClusterRbac).Assembly;
 

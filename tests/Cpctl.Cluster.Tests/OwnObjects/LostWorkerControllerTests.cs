@@ -4,6 +4,7 @@ using Cpctl.Api.Contract.Text;
 using Cpctl.Cluster.OwnObjects;
 using Cpctl.KubeClient;
 using Cpctl.KubeClient.Runtime;
+using Cpctl.TestSupport;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 
@@ -23,13 +24,7 @@ public sealed class LostWorkerControllerTests
     [InlineData("while it leaves", false)]
     public async Task Reconcile_WorkerWasDeleted_ComesBackOnlyIfNobodyMeantIt(string how, bool comesBack)
     {
-        var nodes = new Informer<ControlPlaneNode>(_api, ResourceTypes.ControlPlaneNodes, new(), _time, NullLogger.Instance);
-        using var sut = new LostWorkerController(
-            _api.For(LostWorkerController.Declaration),
-            nodes,
-            _time,
-            NullLogger<LostWorkerController>.Instance
-        );
+        using var sut = Controller(Nodes());
         var worker = new ControlPlaneNode
         {
             Metadata = new()
@@ -65,6 +60,58 @@ public sealed class LostWorkerControllerTests
         );
         Assert.Equal(comesBack, _api.Find("clusterroles", null, "cpctl:agent:w1") is not null);
     }
+
+    [Fact]
+    public async Task Reconcile_AnotherMachineHasTheName_GetsNoStatusOfTheLostOne()
+    {
+        using var sut = Controller(Nodes());
+        var lost = Waves.Worker("w1", "gpu");
+        Define(isTerminating: true);
+        sut.See(new(WatchEventType.Deleted, lost, lost));
+        await sut.ReconcileAsync(sut.Name, TestContext.Current.CancellationToken);
+        Define(isTerminating: false);
+        _api.Put(
+            ResourceTypes.ControlPlaneNodes,
+            lost with
+            {
+                Metadata = new() { Name = "w1", Uid = "other" },
+                Status = null,
+            }
+        );
+
+        await sut.ReconcileAsync(sut.Name, TestContext.Current.CancellationToken);
+
+        Assert.Null(_api.Get(ResourceTypes.ControlPlaneNodes, null, "w1").Status);
+    }
+
+    [Fact]
+    public async Task Run_LastLeaderRestoredOnlyTheObject_GrantsItsRole()
+    {
+        var worker = Waves.Worker("w1", "gpu") with { Status = null };
+        worker.Metadata.Annotations = new Dictionary<string, string> { [WellKnownNames.FormerUidsAnnotation] = "u0" };
+        _api.Put(ResourceTypes.ControlPlaneNodes, worker);
+        var nodes = Nodes();
+        using var sut = Controller(nodes);
+
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
+        stop.CancelAfter(TimeSpan.FromMinutes(1));
+        _api.Refuse = (_, path) =>
+        {
+            // The binding is the last write.
+            if (path.Contains("clusterrolebindings", StringComparison.Ordinal))
+                stop.Cancel();
+            return null;
+        };
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Task.WhenAll(nodes.RunAsync(stop.Token), sut.RunAsync(stop.Token)));
+
+        Assert.NotNull(_api.Find("clusterroles", null, "cpctl:agent:w1"));
+    }
+
+    private Informer<ControlPlaneNode> Nodes() => new(_api, ResourceTypes.ControlPlaneNodes, new(), _time, NullLogger.Instance);
+
+    private LostWorkerController Controller(Informer<ControlPlaneNode> nodes) =>
+        new(_api.For(LostWorkerController.Declaration), nodes, _time, NullLogger<LostWorkerController>.Instance);
 
     private void Define(bool isTerminating)
     {

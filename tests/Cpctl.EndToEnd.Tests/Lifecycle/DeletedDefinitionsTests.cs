@@ -7,6 +7,7 @@ namespace Cpctl.EndToEnd.Tests.Lifecycle;
 public sealed class DeletedDefinitionsTests(FreshNodes fresh)
 {
     private const string Certificate = "/var/lib/kubelet/pki/kubelet.crt";
+    private const string Times = "-o jsonpath='{.metadata.creationTimestamp} {.status.lastHeartbeat}'";
     private const string Release = "get controlplane cluster -o jsonpath='{.status.updates.target.name} {.status.latestRevision}'";
 
     [Fact]
@@ -27,9 +28,10 @@ public sealed class DeletedDefinitionsTests(FreshNodes fresh)
 
             await first.KubectlAsync("delete crd controlplanes.cpctl.dev controlplanenodes.cpctl.dev");
             await Eventually.HoldsAsync("the worker reports again", LongLivedCluster.Limit, async () =>
-                await first.KubectlAsync($"get controlplanenode {worker.Name} -o jsonpath='{{.status.phase}}'") is "Ready"
+                (await first.KubectlAsync($"get controlplanenode {worker.Name} {Times}")).Split(' ') is [var created, var reported]
+                && string.CompareOrdinal(reported, created) > 0
                     ? null
-                    : "not yet"
+                    : "its last heartbeat is older than its object"
             );
             await cluster.CheckAsync();
             Assert.Equal(release, await first.KubectlAsync(Release));

@@ -11,7 +11,9 @@ public sealed class WorkerIdentityRuleTests
     [InlineData("u1", "other", null)]
     [InlineData("u0", "other", "NodeRemoved")]
     [InlineData("u1", "u1", "NodeEvicted")]
+    [InlineData("u1", "u2", "NodeEvicted")]
     [InlineData("u1", "u3", "NodeEvicted")]
+    [InlineData("u3", "u1", "NodeEvicted")]
     public void Problem_ObjectWasRecreated_ItsFormerUidsStandForIt(string certified, string evicted, string? reason)
     {
         using var join = new JoinCase(NodeRole.Worker) { ControlPlaneNode = JoinCase.Worker("u3") };
