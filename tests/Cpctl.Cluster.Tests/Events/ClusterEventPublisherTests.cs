@@ -16,7 +16,7 @@ public sealed class ClusterEventPublisherTests
     public async Task Rollout_OfANewRevision_IsToldFromNodeToNode()
     {
         await _cluster.ReconcileRevisionsAsync();
-        _cluster.SetSpec(TestSpecs.Spec() with { ApiServer = new ApiServerSpec { EventTTL = "2h" } });
+        _cluster.SetSpec(StatusSteps.Changed("2h"));
         await _cluster.ReconcileRevisionsAsync();
         _cluster.PutNode("cp1", target: 1, runs: 1);
 

@@ -1,6 +1,6 @@
-using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
 using Cpctl.Cluster.Events;
+using static Cpctl.Cluster.Tests.TestObjects;
 
 namespace Cpctl.Cluster.Tests.Events;
 
@@ -20,22 +20,11 @@ public sealed class ConditionEventBuilderTests
     [InlineData(ConditionTypes.Degraded, "Unknown", "False", null)]
     public void Of_ConditionTurns_TellsWhatMatters(string type, string before, string after, string? expected)
     {
-        var progress = ConditionEventBuilder.Of(
-            [new Condition { Type = type, Status = before }],
-            [
-                new Condition
-                {
-                    Type = type,
-                    Status = after,
-                    Message = "why",
-                },
-            ]
-        );
+        var progress = ConditionEventBuilder.Of([Condition(type, before)], [Condition(type, after, "why")]);
 
         Assert.Equal(expected is null ? [] : [expected], progress.Select(one => $"{one.Severity} {one.Reason}"));
     }
 
     [Fact]
-    public void Of_FirstStatus_IsNoNews() =>
-        Assert.Empty(ConditionEventBuilder.Of([], [new Condition { Type = ConditionTypes.Degraded, Status = "True" }]));
+    public void Of_FirstStatus_IsNoNews() => Assert.Empty(ConditionEventBuilder.Of([], [Condition(ConditionTypes.Degraded, "True")]));
 }

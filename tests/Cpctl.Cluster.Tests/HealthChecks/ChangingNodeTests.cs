@@ -2,6 +2,7 @@ using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Cluster.Drains;
 using static Cpctl.Cluster.Tests.HealthChecks.WatchedCluster;
+using static Cpctl.Cluster.Tests.TestObjects;
 
 namespace Cpctl.Cluster.Tests.HealthChecks;
 
@@ -35,9 +36,7 @@ public sealed class ChangingNodeTests
                 break;
         }
 
-        await cluster.WatchAsync(seconds, () => Assert.Empty(cluster.Faults));
-
-        Assert.StartsWith(expected, cluster.Faults, StringComparison.Ordinal);
+        await cluster.ReportsAfterAsync(seconds, expected);
     }
 
     /// <summary>Most of the pods do not exist here, which shows only if all are listed.</summary>

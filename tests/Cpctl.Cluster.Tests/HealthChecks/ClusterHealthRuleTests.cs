@@ -1,9 +1,8 @@
-using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
 using Cpctl.Cluster.Endpoint;
-using Cpctl.KubeClient;
 using static Cpctl.Cluster.Tests.HealthChecks.WatchedCluster;
+using static Cpctl.Cluster.Tests.TestObjects;
 
 namespace Cpctl.Cluster.Tests.HealthChecks;
 
@@ -43,14 +42,14 @@ public sealed class ClusterHealthRuleTests
     public async Task Observe_OthersDoNotReachAServer_NamesNodeCauseAndRemedyUntilTheyDo(string problem, string remedy)
     {
         Unreachable(problem);
-        await ReportsAfterAsync(
+        await _cluster.ReportsAfterAsync(
             20,
             $"ApiServerUnreachable: the API server of cp1 (10.0.0.1:6443) can't be reached from cp2, cp3: {problem}"
         );
         Assert.Contains(remedy, _cluster.Faults, StringComparison.Ordinal);
 
         _cluster.Nodes.ForEach(node => node.Status!.UnreachableApiServers = []);
-        await QuietAsync(0);
+        await _cluster.QuietAsync(0);
     }
 
     [Theory]
@@ -67,7 +66,7 @@ public sealed class ClusterHealthRuleTests
         _cluster.KubeNodes[0].Status!.Conditions = [Condition("Ready", "Unknown")];
         _cluster.PutPod("kube-proxy", "cp1", Waiting("CrashLoopBackOff"));
 
-        await QuietAsync(300);
+        await _cluster.QuietAsync(300);
     }
 
     [Fact]
@@ -93,24 +92,18 @@ public sealed class ClusterHealthRuleTests
     public async Task Observe_ConditionOfAControlPlaneNode_QuotesTheKubelet(string type, string status, string message, string expected)
     {
         _cluster.KubeNodes[1].Status!.Conditions = [Condition(type, status, message)];
-        await ReportsAfterAsync(20, $"NodeNotReady: Node cp2 {expected}: {message} (");
+        await _cluster.ReportsAfterAsync(20, $"NodeNotReady: Node cp2 {expected}: {message} (");
     }
 
     [Fact]
     public async Task Observe_NetworkPolicy_IsANoticeOnlyWithCpctlsPodNetwork()
     {
         _cluster.ControlPlane.Spec.PodNetwork = new PodNetworkSpec();
-        await QuietAsync(20);
+        await _cluster.QuietAsync(20);
         Assert.Empty(_cluster.Notices);
 
-        _cluster.Api.Put(
-            ResourceTypes.NetworkPolicies,
-            new MetadataOnlyObject
-            {
-                Metadata = new() { Namespace = "shop", Name = "deny" },
-            }
-        );
-        await QuietAsync(20);
+        _cluster.PutNamed(ResourceTypes.NetworkPolicies, "shop", "deny");
+        await _cluster.QuietAsync(20);
         Assert.StartsWith(
             "NetworkPolicyNotEnforced: no NetworkPolicy is enforced, such as shop/deny (",
             _cluster.Notices,
@@ -118,7 +111,7 @@ public sealed class ClusterHealthRuleTests
         );
 
         _cluster.ControlPlane.Spec.PodNetwork = null;
-        await QuietAsync(20);
+        await _cluster.QuietAsync(20);
         Assert.Empty(_cluster.Notices);
     }
 
@@ -129,11 +122,11 @@ public sealed class ClusterHealthRuleTests
         foreach (var pod in new[] { "cp1", "cp2" })
             _cluster.PutPod("coredns", pod, new() { Conditions = [Condition("PodScheduled", "False")] }, isScheduled: false);
 
-        await QuietAsync(600);
+        await _cluster.QuietAsync(600);
         Assert.StartsWith("NoNetworkPlugin: ", _cluster.Notices, StringComparison.Ordinal);
 
         _cluster.KubeNodes[0].Status!.Conditions = [Condition("Ready", "False", $"[container runtime is down, {NoPlugin}]")];
-        await ReportsAfterAsync(20, "NodeNotReady: Node cp1 is not Ready: [container runtime is down");
+        await _cluster.ReportsAfterAsync(20, "NodeNotReady: Node cp1 is not Ready: [container runtime is down");
     }
 
     [Fact]
@@ -143,7 +136,7 @@ public sealed class ClusterHealthRuleTests
         foreach (var pod in new[] { "cp1", "cp2" })
             _cluster.PutPod("coredns", pod, new() { PodIP = "10.244.0.2" });
 
-        await ReportsAfterAsync(30, "PodsUnavailable: Deployment kube-system/coredns has 0 of 2 pods available");
+        await _cluster.ReportsAfterAsync(30, "PodsUnavailable: Deployment kube-system/coredns has 0 of 2 pods available");
     }
 
     [Fact]
@@ -151,11 +144,11 @@ public sealed class ClusterHealthRuleTests
     {
         await _cluster.WatchAsync(0);
         _cluster.KubeNodes.ForEach(node => node.Status!.Conditions = [Condition("Ready", "False", NoPlugin)]);
-        await ReportsAfterAsync(20, "NodeNotReady: Node cp1 is not Ready");
+        await _cluster.ReportsAfterAsync(20, "NodeNotReady: Node cp1 is not Ready");
 
         _cluster.ControlPlane.Status = new() { Conditions = [Condition("Degraded", "True", _cluster.Faults)] };
         _cluster.Rule = _cluster.NewRule();
-        await ReportsAfterAsync(0, "NodeNotReady: Node cp1 is not Ready");
+        await _cluster.ReportsAfterAsync(0, "NodeNotReady: Node cp1 is not Ready");
     }
 
     [Fact]
@@ -167,7 +160,7 @@ public sealed class ClusterHealthRuleTests
             [Condition("Ready", "False", NoPlugin)]
         );
 
-        await ReportsAfterAsync(320, "WorkersNotReady: 1 of 1 workers take no pods: Node w1 is not Ready");
+        await _cluster.ReportsAfterAsync(320, "WorkersNotReady: 1 of 1 workers take no pods: Node w1 is not Ready");
     }
 
     [Theory]
@@ -193,128 +186,6 @@ public sealed class ClusterHealthRuleTests
         Assert.Empty(_cluster.Rule.Problems(_cluster.ControlPlane, _cluster.Time.GetUtcNow()));
     }
 
-    [Theory]
-    [InlineData(ComponentNames.Scheduler)]
-    [InlineData(ComponentNames.ControllerManager)]
-    public async Task Observe_LeaseStandsStill_NamesTheComponent(string component)
-    {
-        await _cluster.WatchAsync(0);
-        _cluster.Renewing.Remove(component);
-
-        await ReportsAfterAsync(30, $"ComponentStalled: {component} answers on cp1, cp2, cp3, but has not renewed its lease since");
-    }
-
-    [Fact]
-    public async Task Observe_ApiWasDown_DoesNotBlameTheComponents()
-    {
-        await _cluster.WatchAsync(0);
-        _cluster.Renewing.Clear();
-        await _cluster.WatchAsync(10);
-        _cluster.Api.Refuse = (_, _) => new KubernetesTransportException("no answer", null);
-        await Assert.ThrowsAsync<KubernetesTransportException>(() => _cluster.WatchAsync(0));
-        _cluster.Api.Refuse = (_, _) => null;
-        _cluster.Time.Advance(TimeSpan.FromSeconds(20));
-
-        await QuietAsync(20);
-    }
-
-    [Fact]
-    public async Task Observe_SchedulerHasAnotherLeaseAndName_ExpectsNeither()
-    {
-        _cluster.ControlPlane.Spec.Scheduler.Configuration = Yaml.ReadAll(
-                "{leaderElection: {resourceName: mine}, profiles: [{schedulerName: mine}]}"
-            )[0]
-            .AsObject();
-        _cluster.Renewing.Remove(ComponentNames.Scheduler);
-        _cluster.PutPod("web", "1", new(), isScheduled: false);
-
-        await QuietAsync(120);
-    }
-
-    [Fact]
-    public async Task Observe_PodGetsNoDecision_NamesTheScheduler()
-    {
-        _cluster.PutPod("web", "1", new(), isScheduled: false);
-        await ReportsAfterAsync(40, "ComponentStalled: kube-scheduler answers on cp1, cp2, cp3, but neither schedules nor refuses pod");
-    }
-
-    [Fact]
-    public async Task Observe_LongQueueMovesAndOthersWaitForVolumesOrRoom_IsNoFault()
-    {
-        var claimed = new PodSpec { Volumes = [new() { PersistentVolumeClaim = [] }] };
-        _cluster.Api.Put(ResourceTypes.Pods, new Pod { Metadata = { Name = "db", Namespace = "default" }, Spec = claimed });
-        _cluster.PutPod("big", "1", new() { Conditions = [Condition("PodScheduled", "False")] }, isScheduled: false);
-        var queue = new Queue<Pod>(
-            Enumerable
-                .Range(0, 20)
-                .Select(number => new Pod
-                {
-                    Metadata =
-                    {
-                        Name = $"p{number}",
-                        Uid = $"p{number}",
-                        Namespace = "default",
-                        CreationTimestamp = _cluster.Time.GetUtcNow().AddSeconds(number),
-                    },
-                    Spec = new(),
-                })
-        );
-        queue.ToList().ForEach(pod => _cluster.Api.Put(ResourceTypes.Pods, pod));
-
-        await _cluster.WatchAsync(200, () =>
-        {
-            Assert.Empty(_cluster.Faults);
-            _cluster.Api.Put(ResourceTypes.Pods, queue.Dequeue() with { Spec = new() { NodeName = "cp1" } });
-        });
-        await QuietAsync(60);
-    }
-
-    [Fact]
-    public async Task Observe_LeaseIsHeldForAYear_NamesTheComponent()
-    {
-        _cluster.Renewing.Remove(ComponentNames.Scheduler);
-        var spec = new LeaseSpec { RenewTime = _cluster.Time.GetUtcNow(), LeaseDurationSeconds = 31_536_000 };
-        _cluster.Api.Put(
-            ResourceTypes.Leases,
-            new Lease { Metadata = { Namespace = "kube-system", Name = "kube-scheduler" }, Spec = spec }
-        );
-
-        await ReportsAfterAsync(50, "ComponentStalled: kube-scheduler");
-    }
-
-    [Fact]
-    public async Task Observe_UsersDeploymentIsUnobserved_IsAFaultUnlessItsReplicaSetIsRefused()
-    {
-        var deployment = new Workload
-        {
-            Metadata =
-            {
-                Namespace = "shop",
-                Name = "web",
-                Generation = 1,
-            },
-        };
-        _cluster.Api.Put(ResourceTypes.Deployments, deployment);
-        await ReportsAfterAsync(40, "ComponentStalled: kube-controller-manager");
-        Assert.Contains("Deployment shop/web", _cluster.Faults, StringComparison.Ordinal);
-
-        deployment.Status.Conditions = [Condition("Progressing", "False")];
-        _cluster.Api.Put(ResourceTypes.Deployments, deployment);
-        await QuietAsync(120);
-    }
-
-    [Theory]
-    [InlineData("coredns")]
-    [InlineData("kube-proxy")]
-    public async Task Observe_GenerationIsNeverObserved_NamesTheControllerManager(string name)
-    {
-        _cluster.PutWorkload(name, generation: 2);
-        await ReportsAfterAsync(
-            40,
-            "ComponentStalled: kube-controller-manager answers on cp1, cp2, cp3, but does not act on the last change"
-        );
-    }
-
     [Fact]
     public async Task Observe_PolicyRefusesPodsAndTheStatusIsStale_QuotesTheRefusal()
     {
@@ -322,7 +193,7 @@ public sealed class ClusterHealthRuleTests
             await _cluster.Api.DeleteAsync(ResourceTypes.Pods, "kube-system", $"kube-proxy-{node}", Cancellation);
         _cluster.Warn(new() { Name = "kube-proxy" }, "FailedCreate", "violates PodSecurity", count: 1);
 
-        await ReportsAfterAsync(
+        await _cluster.ReportsAfterAsync(
             30,
             "PodsUnavailable: DaemonSet kube-system/kube-proxy has 0 of 3 pods available: its pods are refused: violates PodSecurity"
         );
@@ -339,7 +210,7 @@ public sealed class ClusterHealthRuleTests
         var uid = _cluster.Api.Get(ResourceTypes.Pods, "kube-system", "kube-proxy-cp2").Metadata.Uid;
         _cluster.Warn(new() { Uid = uid }, "FailedMount", "no ConfigMap", warnings);
 
-        await ReportsAfterAsync(
+        await _cluster.ReportsAfterAsync(
             seconds,
             $"PodsUnavailable: DaemonSet kube-system/kube-proxy has 2 of 3 pods available: its pod on cp2 is not ready: {cause}"
         );
@@ -364,14 +235,14 @@ public sealed class ClusterHealthRuleTests
         if (start == "node changes")
             _cluster.Nodes[1].Spec.TargetRevision = 2;
 
-        await ReportsAfterAsync(seconds, "PodsUnavailable: DaemonSet kube-system/kube-proxy");
+        await _cluster.ReportsAfterAsync(seconds, "PodsUnavailable: DaemonSet kube-system/kube-proxy");
     }
 
     [Fact]
     public async Task Observe_SecondDnsPodHasNoNode_IsNoFault()
     {
         _cluster.PutPod("coredns", "cp2", new() { Conditions = [Condition("PodScheduled", "False")] }, isScheduled: false);
-        await QuietAsync(300);
+        await _cluster.QuietAsync(300);
     }
 
     [Fact]
@@ -381,7 +252,7 @@ public sealed class ClusterHealthRuleTests
         (_cluster.ControlPlane.Spec.Rollout.Paused, _cluster.ControlPlane.Spec.KubeProxy.Enabled) = (true, null);
         await _cluster.Api.DeleteAsync(ResourceTypes.DaemonSets, "kube-system", "kube-proxy", Cancellation);
 
-        await ReportsAfterAsync(30, "PodsUnavailable: the DaemonSet of kube-proxy does not exist");
+        await _cluster.ReportsAfterAsync(30, "PodsUnavailable: the DaemonSet of kube-proxy does not exist");
         Assert.Equal(1, _cluster.Reapplied);
     }
 
@@ -389,18 +260,5 @@ public sealed class ClusterHealthRuleTests
     {
         foreach (var node in _cluster.Nodes.Skip(1))
             node.Status!.UnreachableApiServers = [new() { Endpoint = "10.0.0.1:6443", Problem = problem }];
-    }
-
-    private async Task QuietAsync(int seconds)
-    {
-        await _cluster.WatchAsync(seconds, () => Assert.Empty(_cluster.Faults));
-        Assert.Empty(_cluster.Faults);
-    }
-
-    /// <summary>Asserts that the fault is reported after exactly this time on the fake clock.</summary>
-    private async Task ReportsAfterAsync(int seconds, string expected)
-    {
-        await _cluster.WatchAsync(seconds, () => Assert.Empty(_cluster.Faults));
-        Assert.StartsWith(expected, _cluster.Faults, StringComparison.Ordinal);
     }
 }

@@ -1,5 +1,5 @@
 using Cpctl.Api.Contract.Resources;
-using static Cpctl.Cluster.Tests.HealthChecks.WatchedCluster;
+using static Cpctl.Cluster.Tests.TestObjects;
 
 namespace Cpctl.Cluster.Tests.HealthChecks;
 
@@ -31,9 +31,8 @@ public sealed class SilentWorkerTests
     public async Task Observe_MachineIsSwitchedOff_IsOneFaultThatHoldsNoUpdateUntilItIsCordoned()
     {
         var node = _cluster.AddKubeNode("w1");
-        await _cluster.WatchAsync(50, () => Assert.Empty(_cluster.Faults));
+        await _cluster.ReportsAfterAsync(50, "WorkersSilent: the agent of worker w1 does not report (");
         var fault = _cluster.Faults;
-        Assert.StartsWith("WorkersSilent: the agent of worker w1 does not report (", fault, StringComparison.Ordinal);
 
         node.Status!.Conditions = [Condition("Ready", "Unknown")];
         await _cluster.WatchAsync(60);

@@ -5,6 +5,7 @@ using Cpctl.Api.Contract.Status;
 using Cpctl.Cluster.HealthChecks;
 using Cpctl.Cluster.Manifests;
 using Microsoft.Extensions.Time.Testing;
+using static Cpctl.Cluster.Tests.TestObjects;
 
 namespace Cpctl.Cluster.Tests.HealthChecks;
 
@@ -63,14 +64,6 @@ internal sealed class WatchedCluster
 
     public string Notices => string.Join('\n', Rule.Notices(ControlPlane, Time.GetUtcNow()).Select(one => $"{one.Reason}: {one.Message}"));
 
-    public static Condition Condition(string type, string status, string? message = null) =>
-        new()
-        {
-            Type = type,
-            Status = status,
-            Message = message,
-        };
-
     public static PodStatus Waiting(string reason) =>
         new() { ContainerStatuses = [new ContainerStatus { State = new() { Waiting = new() { Reason = reason } } }] };
 
@@ -97,16 +90,13 @@ internal sealed class WatchedCluster
             foreach (var one in objects.Where(one => one.Kind is "ClusterRole" or "ClusterRoleBinding" or "Service"))
             {
                 var type = ResourceTypes.Any(one.Identity.Group, "v1", Declarations.PluralOf(one.Kind), one.Namespace is not null);
-                Api.Put(
-                    type,
-                    new MetadataOnlyObject
-                    {
-                        Metadata = new() { Namespace = one.Namespace, Name = one.Name },
-                    }
-                );
+                PutNamed(type, one.Namespace, one.Name);
             }
         }
     }
+
+    public void PutNamed(ResourceType<MetadataOnlyObject> type, string? ns, string name) =>
+        Api.Put(type, new MetadataOnlyObject { Metadata = { Namespace = ns, Name = name } });
 
     public void PutWorkload(string name, long generation = 1)
     {
@@ -175,6 +165,19 @@ internal sealed class WatchedCluster
             between?.Invoke();
             await ObserveAsync();
         }
+    }
+
+    public async Task QuietAsync(int seconds)
+    {
+        await WatchAsync(seconds, () => Assert.Empty(Faults));
+        Assert.Empty(Faults);
+    }
+
+    /// <summary>Asserts that the fault is reported after exactly this time on the fake clock.</summary>
+    public async Task ReportsAfterAsync(int seconds, string expected)
+    {
+        await WatchAsync(seconds, () => Assert.Empty(Faults));
+        Assert.StartsWith(expected, Faults, StringComparison.Ordinal);
     }
 
     private static ObjectMeta Metadata(string name, string label, string value) =>

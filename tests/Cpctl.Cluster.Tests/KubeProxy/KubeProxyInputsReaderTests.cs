@@ -17,9 +17,7 @@ public class KubeProxyInputsReaderTests
     [Fact]
     public async Task Read_Upgrade_FollowsWhatNodesHaveCommitted()
     {
-        await _cluster.ReconcileRevisionsAsync();
-        _cluster.PutNode("cp1", target: 1, runs: 1);
-        _cluster.PutNode("cp2", target: 1, runs: 1);
+        await _cluster.WellAsync();
         Assert.Equal("registry.k8s.io/kube-proxy:v1.20.2", await ImageAsync());
 
         _cluster.SetSpec(Spec("v1.20.3"));
@@ -82,9 +80,7 @@ public class KubeProxyInputsReaderTests
     [InlineData(4, "https://10.0.0.1:6443")]
     public async Task Read_ANodeLosesItsLocalEndpoint_ChangesOnlyWhenThatLasts(int minutes, string server)
     {
-        await _cluster.ReconcileRevisionsAsync();
-        _cluster.PutNode("cp1", target: 1, runs: 1);
-        _cluster.PutNode("cp2", target: 1, runs: 1);
+        await _cluster.WellAsync();
         await _cluster.Kubernetes.ApplyAsync((await ReadAsync())!.Objects[^1], "test", TestContext.Current.CancellationToken);
         _cluster.PutNode("cp2", target: 1, runs: 1, capabilities: ["node-kubelets"]);
 

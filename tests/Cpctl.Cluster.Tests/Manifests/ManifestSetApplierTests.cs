@@ -28,9 +28,12 @@ public class ManifestSetApplierTests
     private const string Deployment = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: d}}";
     private const string Sources = "/api/v1/namespaces/cpctl-system/configmaps/";
     private const string One = "/api/v1/namespaces/default/configmaps/one";
+    private const string Two = "/api/v1/namespaces/default/configmaps/two";
     private readonly FakeKubernetes _kubernetes = new();
     private readonly FakeObjects _objects = new();
     private ControlPlane _cluster = Waves.Cluster();
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Run_DefinitionAndNamespaceInLaterFiles_ComeFirst()
@@ -73,14 +76,11 @@ public class ManifestSetApplierTests
     [Fact]
     public async Task Run_RefusedObject_StandsInNobodysWay()
     {
-        _objects.Refuse = write =>
-            write.EndsWith("/one", StringComparison.Ordinal)
-                ? new KubernetesApiException(HttpStatusCode.UnprocessableEntity, "Invalid", "data: Invalid value")
-                : null;
+        Refuse("one", "data: Invalid value");
 
         var report = await RunAsync(Set("a", Map("one"), Map("two")));
 
-        Assert.Equal(["/api/v1/namespaces/default/configmaps/two"], _objects.Paths);
+        Assert.Equal([Two], _objects.Paths);
         Assert.Equal("ConfigMap one of set a: data: Invalid value; correct the manifest", Assert.Single(report.Problems));
     }
 
@@ -92,7 +92,7 @@ public class ManifestSetApplierTests
 
         await RunAsync(Set("a", Map("two")));
 
-        Assert.Equal(["/api/v1/namespaces/default/configmaps/two"], _objects.Paths);
+        Assert.Equal([Two], _objects.Paths);
         Assert.Equal("a v1 ConfigMap /two", Inventory.ToString());
     }
 
@@ -102,7 +102,7 @@ public class ManifestSetApplierTests
         await RunAsync(Set("a", Map("one")), Set("b", Map("two")));
         await RunAsync(Set("b", Map("two"), Map("one", "default")));
 
-        Assert.Equal(["/api/v1/namespaces/default/configmaps/one", "/api/v1/namespaces/default/configmaps/two"], _objects.Paths);
+        Assert.Equal([One, Two], _objects.Paths);
         Assert.DoesNotContain(_objects.Writes, write => write.StartsWith("delete", StringComparison.Ordinal));
     }
 
@@ -266,7 +266,7 @@ public class ManifestSetApplierTests
     {
         var report = await RunAsync(Set("a", Map("one", value: "1")), Set("b", Map("one", value: "2")));
 
-        Assert.Equal("1", (string?)_objects["/api/v1/namespaces/default/configmaps/one"]["data"]!["x"]);
+        Assert.Equal("1", (string?)_objects[One]["data"]!["x"]);
         Assert.Contains("is in set a and again in set b", Assert.Single(report.Problems), StringComparison.Ordinal);
     }
 
@@ -355,18 +355,12 @@ public class ManifestSetApplierTests
 
     private async Task<ManifestReconcileResult> RunAsync(params LoadedManifestSet[] sets)
     {
-        var stored = await _kubernetes.TryGetAsync(
-            ResourceTypes.ConfigMaps,
-            "cpctl-system",
-            ManifestInventory.Name,
-            TestContext.Current.CancellationToken
+        var inventory = ManifestInventory.Of(
+            await _kubernetes.TryGetAsync(ResourceTypes.ConfigMaps, "cpctl-system", ManifestInventory.Name, Cancel)
         );
-        var isHeld = ManifestsRollout.Hold(_cluster, ManifestInventory.Of(stored)) is not null;
-        return await new ManifestSetApplier(_kubernetes.For(ManifestsController.Declaration), _objects) { HoldsChanges = isHeld }.RunAsync(
-            sets,
-            ManifestInventory.Of(stored),
-            TestContext.Current.CancellationToken
-        );
+        var isHeld = ManifestsRollout.Hold(_cluster, inventory) is not null;
+        var applier = new ManifestSetApplier(_kubernetes.For(ManifestsController.Declaration), _objects) { HoldsChanges = isHeld };
+        return await applier.RunAsync(sets, inventory, Cancel);
     }
 
     private static LoadedManifestSet Set(string name, params string[] manifests) =>
@@ -376,21 +370,14 @@ public class ManifestSetApplierTests
         };
 
     private Task<JsonObject> CreateConfigMapAsync(string name) =>
-        _objects.ApplyAsync(
-            Sources + name,
-            JsonNode.Parse(Map(name))!.AsObject(),
-            "kubectl",
-            force: false,
-            TestContext.Current.CancellationToken
-        );
+        _objects.ApplyAsync(Sources + name, JsonNode.Parse(Map(name))!.AsObject(), "kubectl", force: false, Cancel);
 
-    private Task<bool> DeleteAsync(string path) =>
-        _objects.DeleteAsync(path, (string)_objects[path]["metadata"]!["uid"]!, TestContext.Current.CancellationToken);
+    private Task<bool> DeleteAsync(string path) => _objects.DeleteAsync(path, (string)_objects[path]["metadata"]!["uid"]!, Cancel);
 
-    private void Refuse(string name) =>
+    private void Refuse(string name, string message = "metadata.name: Invalid value") =>
         _objects.Refuse = write =>
             write.EndsWith($"/{name}", StringComparison.Ordinal)
-                ? new KubernetesApiException(HttpStatusCode.UnprocessableEntity, "Invalid", "metadata.name: Invalid value")
+                ? new KubernetesApiException(HttpStatusCode.UnprocessableEntity, "Invalid", message)
                 : null;
 
     private static string Map(string name, string? ns = null, string value = "") =>

@@ -95,13 +95,7 @@ public sealed class ManifestStorageTests
     private Task<JsonObject> WriteAsync(string second) =>
         ManifestStorage.WriteAsync(
             _api,
-            new JsonObject
-            {
-                ["apiVersion"] = "v1",
-                ["kind"] = "ConfigMap",
-                ["metadata"] = new JsonObject { ["name"] = "net", ["namespace"] = Own },
-                ["data"] = new JsonObject { ["a.yaml"] = Plain, ["b.yaml"] = second },
-            },
+            ObjectManifestBuilder.OfConfigMap("net", Own, new() { ["a.yaml"] = Plain, ["b.yaml"] = second }),
             Cancel
         );
 

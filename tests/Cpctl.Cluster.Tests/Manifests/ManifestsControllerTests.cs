@@ -12,12 +12,15 @@ public sealed class ManifestsControllerTests
     private readonly FakeCluster _cluster = new(TestSpecs.Spec());
     private readonly FakeObjects _objects = new();
 
-    [Fact]
-    public async Task Reconcile_ConfigMapChangesDuringAPause_IsReportedAndAppliedAfterwards()
+    public ManifestsControllerTests()
     {
         _cluster.Progress.Waves.Publish(BatchRolloutControllerKind.Nodes, []);
         _cluster.Progress.Waves.Publish(BatchRolloutControllerKind.AddOns, []);
+    }
 
+    [Fact]
+    public async Task Reconcile_ConfigMapChangesDuringAPause_IsReportedAndAppliedAfterwards()
+    {
         Assert.Equal((BatchRolloutSummary.Complete, 1), await ReconcileAsync("old", isPaused: false));
         Assert.Equal((BatchRolloutSummary.Paused, 0), await ReconcileAsync("new", isPaused: true));
         Assert.Equal((BatchRolloutSummary.Complete, 2), await ReconcileAsync("new", isPaused: false));
@@ -26,9 +29,6 @@ public sealed class ManifestsControllerTests
     [Fact]
     public async Task Reconcile_FirstInstall_WaitsUntilTheNodeHasCommittedItsRevision()
     {
-        _cluster.Progress.Waves.Publish(BatchRolloutControllerKind.Nodes, []);
-        _cluster.Progress.Waves.Publish(BatchRolloutControllerKind.AddOns, []);
-
         _cluster.PutNode("cp1", target: 1);
         Assert.Equal((BatchRolloutSummary.RollingOut, 0), await ReconcileAsync("a", isPaused: false));
         _cluster.PutNode("cp1", target: 1, runs: 1);

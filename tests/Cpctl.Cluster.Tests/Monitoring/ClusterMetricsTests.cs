@@ -14,53 +14,38 @@ public sealed class ClusterMetricsTests : IDisposable
 {
     private readonly Meter _meter = new("test");
     private readonly FakeCluster _cluster = new(TestSpecs.Spec());
-    private bool _leads = true;
 
     public void Dispose() => _meter.Dispose();
 
     [Fact]
     public async Task Leader_Serves_EveryMetricThatIsDeclared()
     {
-        await ClusterAsync();
-        await _cluster.WithAsync(caches =>
-        {
-            _ = new ClusterMetrics(_meter, caches.ControlPlanes, caches.Nodes, _cluster.Clocks, caches.Revisions, () => _leads);
-            using var sut = new MetricExporter(_meter);
-            var text = sut.Write();
-            Assert.All(ClusterMetrics.All, metric =>
-                Assert.Contains($"\n{metric.Name}{(metric.Labels.Count > 0 ? "{" : " ")}", text, StringComparison.Ordinal)
-            );
-            Assert.Contains("cpctl_node_failed_revision{node=\"cp1\"} 1\n", text, StringComparison.Ordinal);
-            Assert.Contains(
-                "cpctl_controlplane_condition{condition=\"Degraded\",status=\"True\",reason=\"RevisionFailed\"} 1\n",
-                text,
-                StringComparison.Ordinal
-            );
-            return Task.CompletedTask;
-        });
+        var text = await ExportAsync(leads: true);
+
+        Assert.All(ClusterMetrics.All, metric =>
+            Assert.Contains($"\n{metric.Name}{(metric.Labels.Count > 0 ? "{" : " ")}", text, StringComparison.Ordinal)
+        );
+        Assert.Contains("cpctl_node_failed_revision{node=\"cp1\"} 1\n", text, StringComparison.Ordinal);
+        Assert.Contains(
+            "cpctl_controlplane_condition{condition=\"Degraded\",status=\"True\",reason=\"RevisionFailed\"} 1\n",
+            text,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
     public async Task OtherOperators_Serve_Nothing()
     {
-        await ClusterAsync();
-        _leads = false;
-        await _cluster.WithAsync(caches =>
-        {
-            _ = new ClusterMetrics(_meter, caches.ControlPlanes, caches.Nodes, _cluster.Clocks, caches.Revisions, () => _leads);
-            using var sut = new MetricExporter(_meter);
-            Assert.All(sut.Write().Split('\n', StringSplitOptions.RemoveEmptyEntries), line =>
-                Assert.StartsWith("#", line, StringComparison.Ordinal)
-            );
-            return Task.CompletedTask;
-        });
+        var text = await ExportAsync(leads: false);
+
+        Assert.All(text.Split('\n', StringSplitOptions.RemoveEmptyEntries), line => Assert.StartsWith("#", line, StringComparison.Ordinal));
     }
 
     [Fact]
     public async Task Rollout_IsTimed_FromItsFirstDecisionToItsLast()
     {
         using var sut = new MetricExporter(_meter);
-        _ = new RolloutMetrics(_meter, _cluster.Progress, () => _leads, _cluster.Time);
+        _ = new RolloutMetrics(_meter, _cluster.Progress, () => true, _cluster.Time);
         await _cluster.ReconcileRevisionsAsync();
         _cluster.PutNode("cp1", target: 1, runs: 1);
         _cluster.SetSpec(TestSpecs.Spec("v1.20.3"));
@@ -95,7 +80,7 @@ public sealed class ClusterMetricsTests : IDisposable
     public void PhaseOf_Wait_DependsOnTheGate(DisruptionBlocker refusal, string expected) =>
         Assert.Equal(expected, RolloutMetrics.PhaseOf(new RolloutStep.Wait("why", refusal)));
 
-    private async Task ClusterAsync()
+    private async Task<string> ExportAsync(bool leads)
     {
         await _cluster.ReconcileRevisionsAsync();
         _cluster.PutNode("cp1", target: 1, runs: null, failed: 1);
@@ -103,5 +88,15 @@ public sealed class ClusterMetricsTests : IDisposable
         await _cluster.ReconcileStatusAsync();
         var filling = _cluster.ControlPlane.Status! with { Etcd = new() { Growth = new() { FullAt = _cluster.Time.GetUtcNow() } } };
         _cluster.Kubernetes.Put(ResourceTypes.ControlPlanes, _cluster.ControlPlane with { Status = filling });
+
+        var text = "";
+        await _cluster.WithAsync(caches =>
+        {
+            _ = new ClusterMetrics(_meter, caches.ControlPlanes, caches.Nodes, _cluster.Clocks, caches.Revisions, () => leads);
+            using var sut = new MetricExporter(_meter);
+            text = sut.Write();
+            return Task.CompletedTask;
+        });
+        return text;
     }
 }

@@ -49,7 +49,7 @@ public sealed class NodeAddressControllerTests
 
         await _cluster.ReconcileStatusAsync();
 
-        var degraded = _cluster.ControlPlane.Status!.Conditions.Single(condition => condition.Type == ConditionTypes.Degraded);
+        var degraded = _cluster.Condition(ConditionTypes.Degraded);
         Assert.Contains("the one at 10.0.0.1 keeps its place, and the one at 10.0.0.9", degraded.Message, StringComparison.Ordinal);
     }
 
@@ -94,7 +94,7 @@ public sealed class NodeAddressControllerTests
         });
         await _cluster.ReconcileStatusAsync();
 
-        var degraded = _cluster.ControlPlane.Status!.Conditions.Single(condition => condition.Type == ConditionTypes.Degraded);
+        var degraded = _cluster.Condition(ConditionTypes.Degraded);
         Assert.Contains("boot-id is b stands still", degraded.Message, StringComparison.Ordinal);
     }
 

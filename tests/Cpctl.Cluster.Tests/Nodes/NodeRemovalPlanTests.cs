@@ -1,7 +1,7 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Cluster.Nodes;
-using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Observation;
+using Cpctl.TestSupport;
 
 namespace Cpctl.Cluster.Tests.Nodes;
 
@@ -121,20 +121,6 @@ public sealed class NodeRemovalPlanTests
         {
             ClusterId = 7,
             IsLinearizable = true,
-            Members =
-            [
-                .. members.Select(m => new ObservedMember(
-                    new EtcdMemberListEntry(
-                        (ulong)Math.Abs(m),
-                        $"cp{Math.Abs(m)}",
-                        [EtcdUrls.Peer($"10.0.0.{Math.Abs(m)}")],
-                        [EtcdUrls.Client($"10.0.0.{Math.Abs(m)}")],
-                        IsLearner: false
-                    ),
-                    m < 0 ? null : new MemberStatus(7, (ulong)m, "3.5.30", 1, 1, 1, 1, 1, 1, IsLearner: false, 1, []),
-                    ServesQuorumReads: m > 0,
-                    m < 0 ? "connection refused" : null
-                )),
-            ],
+            Members = [.. members.Select(number => Rollout.Member((ulong)Math.Abs(number), healthy: number > 0))],
         };
 }

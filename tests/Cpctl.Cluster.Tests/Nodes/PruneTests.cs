@@ -6,6 +6,7 @@ using Cpctl.Cluster.Drains;
 using Cpctl.Cluster.Nodes.Requests;
 using Cpctl.KubeClient;
 using Cpctl.Pki.Tests;
+using Cpctl.TestSupport;
 
 namespace Cpctl.Cluster.Tests.Nodes;
 
@@ -121,7 +122,7 @@ public sealed class PruneTests
         PutCluster(NodeRoles.Worker);
         await using var output = new StringWriter();
 
-        await new NodeRemovalRequester(_api, _time, output, TextWriter.Null).RemoveAsync("w1", evict, dryRun: true, wait: true, Cancel);
+        await Requester(output).RemoveAsync("w1", evict, dryRun: true, wait: true, Cancel);
 
         Assert.Equal(!evict, output.ToString().Contains("would be drained", StringComparison.Ordinal));
         Assert.Empty(_api.Writes);
@@ -135,13 +136,7 @@ public sealed class PruneTests
         PutCluster(NodeRoles.ControlPlane, isMemberHealthy);
         _api.Created = _ => _api.DeleteAsync(ResourceTypes.Pods, "kube-system", "dns-w1", Cancel);
 
-        await new NodeRemovalRequester(_api, _time, TextWriter.Null, TextWriter.Null).ReplaceAsync(
-            "w1",
-            "cp1",
-            dryRun: false,
-            wait: true,
-            Cancel
-        );
+        await Requester().ReplaceAsync("w1", "cp1", dryRun: false, wait: true, Cancel);
 
         Assert.Equal(isMemberHealthy, IsCordoned);
     }
@@ -173,8 +168,11 @@ public sealed class PruneTests
             ? new(HttpStatusCode.TooManyRequests, "TooManyRequests", "It would violate the disruption budget.")
             : null;
 
+    private NodeRemovalRequester Requester(TextWriter? output = null, TextWriter? progress = null) =>
+        new(_api, _time, output ?? TextWriter.Null, progress ?? TextWriter.Null);
+
     private Task<ExitCode> RemoveAsync(TextWriter progress) =>
-        new NodeRemovalRequester(_api, _time, TextWriter.Null, progress).RemoveAsync("w1", evict: false, dryRun: false, wait: true, Cancel);
+        Requester(progress: progress).RemoveAsync("w1", evict: false, dryRun: false, wait: true, Cancel);
 
     /// <summary>A cluster of cp1 and w1, whose operator removes w1 as soon as that is requested.</summary>
     private void PutCluster(string role, bool isMemberHealthy = true)
@@ -216,15 +214,7 @@ public sealed class PruneTests
 
     private Task DrainAsync() => new RemovalDrain(_api, _time, TextWriter.Null).RunAsync("w1", Cancel);
 
-    private void PutNode(string name, bool isReady) =>
-        _api.Put(
-            ResourceTypes.Nodes,
-            new KubeNode
-            {
-                Metadata = new ObjectMeta { Name = name },
-                Status = new KubeNodeStatus { Conditions = [Ready(isReady)] },
-            }
-        );
+    private void PutNode(string name, bool isReady) => _api.Put(ResourceTypes.Nodes, Waves.Node(name, ready: Ready(isReady).Status));
 
     private void PutPod(string node, bool isReady) =>
         _api.Put(

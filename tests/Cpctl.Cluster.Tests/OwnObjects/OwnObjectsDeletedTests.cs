@@ -34,14 +34,7 @@ public sealed class OwnObjectsDeletedTests : IDisposable
         _failures = new FailureTracker(_time);
         var identity = new NodeIdentity("cp1", "10.0.0.1", NodeRole.ControlPlane, Guid.NewGuid(), "10.0.0.1:6443");
         SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.1:6443" }, TimeProvider.System).Save(_node.Paths);
-        _api.Put(
-            ResourceTypes.ControlPlanes,
-            new ControlPlane
-            {
-                Metadata = new ObjectMeta { Name = "cluster" },
-                Status = new ControlPlaneStatus(),
-            }
-        );
+        PutControlPlane(new ControlPlaneStatus());
         _api.Put(
             ResourceTypes.ControlPlaneNodes,
             new ControlPlaneNode
@@ -79,6 +72,10 @@ public sealed class OwnObjectsDeletedTests : IDisposable
             "FlowSchema cpctl",
         ];
 
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    private string Kubeconfig => Info().Data!["kubeconfig"];
+
     public void Dispose() => _node.Dispose();
 
     [Theory]
@@ -86,11 +83,11 @@ public sealed class OwnObjectsDeletedTests : IDisposable
     public async Task Ensure_OneIsDeleted_IsMadeAgain(string name)
     {
         await EnsureAsync();
-        var deleted = _api.Applied.First(manifest => Name(manifest) == name);
+        var deleted = Applied(name).First();
         _api.Delete(deleted);
         await EnsureAsync();
 
-        Assert.NotNull(await _api.TryGetAsync(deleted, TestContext.Current.CancellationToken));
+        Assert.NotNull(await _api.TryGetAsync(deleted, Cancel));
     }
 
     [Fact]
@@ -99,17 +96,12 @@ public sealed class OwnObjectsDeletedTests : IDisposable
         await EnsureAsync();
         var all = _api.Applied.ToArray();
         Array.ForEach(all, _api.Delete);
-        await _api.DeleteAsync(
-            ResourceTypes.Secrets,
-            WellKnownNames.SystemNamespace,
-            WellKnownNames.SignersSecret,
-            TestContext.Current.CancellationToken
-        );
+        await _api.DeleteAsync(ResourceTypes.Secrets, WellKnownNames.SystemNamespace, WellKnownNames.SignersSecret, Cancel);
         await EnsureAsync();
 
         foreach (var manifest in all)
-            Assert.NotNull(await _api.TryGetAsync(manifest, TestContext.Current.CancellationToken));
-        Assert.NotNull(await new SignersSecretStore(_api).RecipientAsync("cp1", TestContext.Current.CancellationToken));
+            Assert.NotNull(await _api.TryGetAsync(manifest, Cancel));
+        Assert.NotNull(await new SignersSecretStore(_api).RecipientAsync("cp1", Cancel));
     }
 
     [Fact]
@@ -129,7 +121,7 @@ public sealed class OwnObjectsDeletedTests : IDisposable
     {
         var release = ReleaseVersion.Parse(bootstrapped);
         foreach (var manifest in CrdRbacManifests.For(release).Append(CrdRbacManifests.BootstrapRecord(release)))
-            await _api.ApplyAsync(manifest, CrdRbacManifests.FieldManager, TestContext.Current.CancellationToken);
+            await _api.ApplyAsync(manifest, CrdRbacManifests.FieldManager, Cancel);
         var before = _api.Applied.Count;
         await EnsureAsync();
 
@@ -143,12 +135,12 @@ public sealed class OwnObjectsDeletedTests : IDisposable
     public async Task Ensure_RulesAreEmptied_AreThereAgain()
     {
         await EnsureAsync();
-        var role = _api.Applied.First(manifest => Name(manifest) == "ClusterRole cpctl:operators").DeepClone().AsObject();
+        var role = Applied("ClusterRole cpctl:operators").First().DeepClone().AsObject();
         role["rules"] = new JsonArray();
-        await _api.ApplyAsync(role, "somebody", TestContext.Current.CancellationToken);
+        await _api.ApplyAsync(role, "somebody", Cancel);
         await EnsureAsync();
 
-        Assert.NotEmpty((await _api.TryGetAsync(role, TestContext.Current.CancellationToken))!["rules"]!.AsArray());
+        Assert.NotEmpty((await _api.TryGetAsync(role, Cancel))!["rules"]!.AsArray());
     }
 
     [Theory]
@@ -169,7 +161,7 @@ public sealed class OwnObjectsDeletedTests : IDisposable
         await EnsureAsync();
 
         Assert.Equal(ClusterInfo.AuthoritiesOf(info), ClusterInfo.AuthoritiesOf(Info()));
-        Assert.Contains("server: https://10.0.0.1:6443", Info().Data!["kubeconfig"], StringComparison.Ordinal);
+        Assert.Contains("server: https://10.0.0.1:6443", Kubeconfig, StringComparison.Ordinal);
         Assert.Equal((info.Data["clusterId"], "somebody's"), (Info().Data!["clusterId"], Info().Data!["jws-kubeconfig-abcdef"]));
     }
 
@@ -179,16 +171,17 @@ public sealed class OwnObjectsDeletedTests : IDisposable
         await EnsureAsync();
         await EditAsync(
             "kubeconfig",
-            Info()
-                .Data!["kubeconfig"]
-                .Replace("server: https://10.0.0.1:6443", "server: https://elsewhere\n    tls-server-name: mine", StringComparison.Ordinal)
-                + "preferences:\n  colors: true\n"
+            Kubeconfig.Replace(
+                "server: https://10.0.0.1:6443",
+                "server: https://elsewhere\n    tls-server-name: mine",
+                StringComparison.Ordinal
+            ) + "preferences:\n  colors: true\n"
         );
         await EnsureAsync();
 
-        Assert.Contains("tls-server-name: mine", Info().Data!["kubeconfig"], StringComparison.Ordinal);
-        Assert.Contains("colors: true", Info().Data!["kubeconfig"], StringComparison.Ordinal);
-        Assert.DoesNotContain("elsewhere", Info().Data!["kubeconfig"], StringComparison.Ordinal);
+        Assert.Contains("tls-server-name: mine", Kubeconfig, StringComparison.Ordinal);
+        Assert.Contains("colors: true", Kubeconfig, StringComparison.Ordinal);
+        Assert.DoesNotContain("elsewhere", Kubeconfig, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -200,25 +193,11 @@ public sealed class OwnObjectsDeletedTests : IDisposable
             "kubeconfig",
             ((string)ClusterInfo.Of("kubernetes", "10.0.0.1:6443", other, Guid.NewGuid())["data"]!["kubeconfig"]!)!
         );
-        _api.Put(
-            ResourceTypes.ControlPlanes,
-            new ControlPlane
-            {
-                Metadata = new ObjectMeta { Name = "cluster" },
-                Status = new ControlPlaneStatus { Keys = new ClusterKeysStatus { Generation = 1 } },
-            }
-        );
+        PutControlPlane(new ControlPlaneStatus { Keys = new ClusterKeysStatus { Generation = 1 } });
         await EnsureAsync();
         Assert.Equal(other, ClusterInfo.AuthoritiesOf(Info()));
 
-        _api.Put(
-            ResourceTypes.ControlPlanes,
-            new ControlPlane
-            {
-                Metadata = new ObjectMeta { Name = "cluster" },
-                Status = new ControlPlaneStatus(),
-            }
-        );
+        PutControlPlane(new ControlPlaneStatus());
         await EnsureAsync();
         Assert.NotEqual(other, ClusterInfo.AuthoritiesOf(Info()));
     }
@@ -227,16 +206,12 @@ public sealed class OwnObjectsDeletedTests : IDisposable
     public async Task Ensure_FlowSchemaIsChanged_IsPutRight()
     {
         await EnsureAsync();
-        var schema = _api.Applied.Single(manifest => Name(manifest) == "FlowSchema cpctl").DeepClone().AsObject();
+        var schema = Applied("FlowSchema cpctl").Single().DeepClone().AsObject();
         schema["spec"]!["priorityLevelConfiguration"]!["name"] = "catch-all";
-        await _api.ApplyAsync(schema, "somebody", TestContext.Current.CancellationToken);
+        await _api.ApplyAsync(schema, "somebody", Cancel);
         await EnsureAsync();
 
-        Assert.Equal(
-            "cpctl",
-            (string?)
-                (await _api.TryGetAsync(schema, TestContext.Current.CancellationToken))!["spec"]!["priorityLevelConfiguration"]!["name"]
-        );
+        Assert.Equal("cpctl", (string?)(await _api.TryGetAsync(schema, Cancel))!["spec"]!["priorityLevelConfiguration"]!["name"]);
     }
 
     [Fact]
@@ -248,7 +223,7 @@ public sealed class OwnObjectsDeletedTests : IDisposable
 
         Assert.Equal(
             ["flowcontrol.apiserver.k8s.io/v1beta3", "flowcontrol.apiserver.k8s.io/v1"],
-            _api.Applied.Where(manifest => Name(manifest) == "FlowSchema cpctl").Select(manifest => (string?)manifest["apiVersion"])
+            Applied("FlowSchema cpctl").Select(manifest => (string?)manifest["apiVersion"])
         );
     }
 
@@ -262,7 +237,7 @@ public sealed class OwnObjectsDeletedTests : IDisposable
 
         Assert.Equal(
             [false, true],
-            _api.Applied.Where(manifest => Name(manifest) == "CustomResourceDefinition controlplanes.cpctl.dev")
+            Applied("CustomResourceDefinition controlplanes.cpctl.dev")
                 .Select(manifest => manifest.ToJsonString().Contains("x-kubernetes-validations", StringComparison.Ordinal))
         );
     }
@@ -274,8 +249,8 @@ public sealed class OwnObjectsDeletedTests : IDisposable
             path == FlowControl ? new KubernetesApiException(HttpStatusCode.NotFound, "NotFound", "not served") : null;
         await EnsureAsync();
 
-        Assert.DoesNotContain(_api.Applied, manifest => Name(manifest) == "FlowSchema cpctl");
-        Assert.Contains(_api.Applied, manifest => Name(manifest) == "ConfigMap cluster-info");
+        Assert.Empty(Applied("FlowSchema cpctl"));
+        Assert.NotEmpty(Applied("ConfigMap cluster-info"));
     }
 
     [Fact]
@@ -286,8 +261,8 @@ public sealed class OwnObjectsDeletedTests : IDisposable
             verb == "get" && !_isAdministrator ? new KubernetesApiException(HttpStatusCode.Forbidden, "Forbidden", "no") : null;
         await Assert.ThrowsAsync<KubernetesApiException>(EnsureAsync);
 
-        Assert.Contains(_api.Applied, manifest => Name(manifest) == "ClusterRoleBinding cpctl:operators");
-        var definition = _api.Applied.Single(manifest => Name(manifest) == "CustomResourceDefinition controlplanes.cpctl.dev");
+        Assert.NotEmpty(Applied("ClusterRoleBinding cpctl:operators"));
+        var definition = Applied("CustomResourceDefinition controlplanes.cpctl.dev").Single();
         Assert.Contains("x-kubernetes-validations", definition.ToJsonString(), StringComparison.Ordinal);
     }
 
@@ -295,16 +270,12 @@ public sealed class OwnObjectsDeletedTests : IDisposable
     public async Task Ensure_ANewerCpctlMadeThem_AreLeftAlone()
     {
         await EnsureAsync();
-        await _api.ApplyAsync(
-            CrdRbacManifests.VersionOf("9.0.0", CrdRbacManifests.For(null)).ToManifest(),
-            "newer",
-            TestContext.Current.CancellationToken
-        );
-        var deleted = _api.Applied.First(manifest => Name(manifest) == "ClusterRole cpctl:operators");
+        await _api.ApplyAsync(CrdRbacManifests.VersionOf("9.0.0", CrdRbacManifests.For(null)).ToManifest(), "newer", Cancel);
+        var deleted = Applied("ClusterRole cpctl:operators").First();
         _api.Delete(deleted);
         await EnsureAsync();
 
-        Assert.Null(await _api.TryGetAsync(deleted, TestContext.Current.CancellationToken));
+        Assert.Null(await _api.TryGetAsync(deleted, Cancel));
     }
 
     [Fact]
@@ -314,25 +285,25 @@ public sealed class OwnObjectsDeletedTests : IDisposable
         var node = _api.Get(ResourceTypes.ControlPlaneNodes, null, "cp1");
         node.Spec.Leave = true;
         _api.Put(ResourceTypes.ControlPlaneNodes, node);
-        await new SignersSecretStore(_api).RemoveAsync("cp1", own: null, TestContext.Current.CancellationToken);
+        await new SignersSecretStore(_api).RemoveAsync("cp1", own: null, Cancel);
         await EnsureAsync();
 
-        Assert.Null(await new SignersSecretStore(_api).RecipientAsync("cp1", TestContext.Current.CancellationToken));
+        Assert.Null(await new SignersSecretStore(_api).RecipientAsync("cp1", Cancel));
     }
 
     [Fact]
     public async Task OwnBox_OfAnOperatorThatDoesNotLead_IsAddedOnlyToTheLeadersSecret()
     {
-        var (signers, cancellationToken) = (new SignersSecretStore(_api), TestContext.Current.CancellationToken);
-        await _sut.EnsureOwnBoxAsync(cancellationToken);
-        Assert.Null(await signers.GenerationAsync(cancellationToken));
+        var signers = new SignersSecretStore(_api);
+        await _sut.EnsureOwnBoxAsync(Cancel);
+        Assert.Null(await signers.GenerationAsync(Cancel));
 
         using var leader = SealingKey.Create();
-        await signers.PutAsync(SignerSet.TryLoad(_node.Paths)!, "cp2", leader.PublicKey, cancellationToken);
-        await _sut.EnsureOwnBoxAsync(cancellationToken);
+        await signers.PutAsync(SignerSet.TryLoad(_node.Paths)!, "cp2", leader.PublicKey, Cancel);
+        await _sut.EnsureOwnBoxAsync(Cancel);
 
-        Assert.NotNull(await signers.RecipientAsync("cp1", cancellationToken));
-        Assert.NotNull(await signers.RecipientAsync("cp2", cancellationToken));
+        Assert.NotNull(await signers.RecipientAsync("cp1", Cancel));
+        Assert.NotNull(await signers.RecipientAsync("cp2", Cancel));
     }
 
     [Theory]
@@ -356,16 +327,16 @@ public sealed class OwnObjectsDeletedTests : IDisposable
             )!
             .AsObject();
         if (autoUpdate is not null)
-            await _api.ApplyAsync(binding, "somebody", TestContext.Current.CancellationToken);
+            await _api.ApplyAsync(binding, "somebody", Cancel);
 
         await RoundsAsync(1);
         var written = _api.Applied.Count;
         await RoundsAsync(2);
 
-        var stored = await _api.TryGetAsync(binding, TestContext.Current.CancellationToken);
+        var stored = await _api.TryGetAsync(binding, Cancel);
         Assert.Equal(subjects, string.Join(", ", stored!["subjects"]!.AsArray().Select(one => $"{one!["kind"]} {one["name"]}")));
         Assert.Equal(written, _api.Applied.Count);
-        Assert.DoesNotContain(_api.Applied, manifest => Name(manifest) == "ClusterRoleBinding view");
+        Assert.Empty(Applied("ClusterRoleBinding view"));
     }
 
     [Fact]
@@ -413,6 +384,11 @@ public sealed class OwnObjectsDeletedTests : IDisposable
         Assert.Empty(_failures.Lasting);
     }
 
+    private void PutControlPlane(ControlPlaneStatus status) =>
+        _api.Put(ResourceTypes.ControlPlanes, new ControlPlane { Metadata = { Name = "cluster" }, Status = status });
+
+    private IEnumerable<JsonObject> Applied(string name) => _api.Applied.Where(manifest => Name(manifest) == name);
+
     private void ListRoles(string[] names)
     {
         var items = names.Select(name => $$$"""{"metadata":{"name":"{{{name}}}"}}""");
@@ -424,7 +400,7 @@ public sealed class OwnObjectsDeletedTests : IDisposable
     {
         for (var round = 0; round < count; round++)
         {
-            await _sut.RoundAsync(TestContext.Current.CancellationToken);
+            await _sut.RoundAsync(Cancel);
             _time.Advance(TimeSpan.FromSeconds(20));
         }
     }
@@ -437,10 +413,10 @@ public sealed class OwnObjectsDeletedTests : IDisposable
             ClusterInfo.Namespace,
             ClusterInfo.Name,
             new JsonObject { ["data"] = new JsonObject { [key] = value } },
-            TestContext.Current.CancellationToken
+            Cancel
         );
 
-    private Task EnsureAsync() => _sut.EnsureAsync(TestContext.Current.CancellationToken);
+    private Task EnsureAsync() => _sut.EnsureAsync(Cancel);
 
     private static string Name(JsonObject manifest) =>
         $"{manifest["kind"]} {(manifest["metadata"]!["namespace"] is { } ns && (string)manifest["kind"]! != "ConfigMap" ? $"{ns}/" : "")}{manifest["metadata"]!["name"]}";

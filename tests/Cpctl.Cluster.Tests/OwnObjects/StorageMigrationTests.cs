@@ -14,13 +14,6 @@ public sealed class StorageMigrationTests
 {
     private const string Pools = "nodepools.cpctl.dev";
 
-    private static readonly ResourceType<MetadataOnlyObject> Definitions = ResourceTypes.Any(
-        "apiextensions.k8s.io",
-        "v1",
-        "customresourcedefinitions",
-        isNamespaced: false
-    );
-
     private readonly FakeKubernetes _api = new();
     private readonly FakeTimeProvider _time = new();
     private readonly StorageMigrationController _sut;
@@ -72,7 +65,7 @@ public sealed class StorageMigrationTests
             [
                 "patch /apis/cpctl.dev/v1beta1/nodepools/a",
                 "patch /apis/cpctl.dev/v1beta1/nodepools/b",
-                $"patch {Definitions.Path(null, Pools)}",
+                $"patch {ResourceTypes.Definitions.Path(null, Pools)}",
             ],
             _api.Writes.Where(write => write.StartsWith("patch", StringComparison.Ordinal))
         );
@@ -101,7 +94,7 @@ public sealed class StorageMigrationTests
         var reads = 0;
         _api.Refuse = (verb, path) =>
         {
-            reads += verb == "get" && path == Definitions.Path(null, Pools) ? 1 : 0;
+            reads += verb == "get" && path == ResourceTypes.Definitions.Path(null, Pools) ? 1 : 0;
             return null;
         };
         Define("v1beta1", "v1beta1");
@@ -116,34 +109,19 @@ public sealed class StorageMigrationTests
         Assert.Equal(5, reads);
     }
 
-    [Fact]
-    public async Task Ensure_OneObjectIsGone_IsDone()
+    [Theory]
+    [InlineData(HttpStatusCode.NotFound, "NotFound", "a not found", "v1beta1")]
+    [InlineData(HttpStatusCode.UnprocessableEntity, "Invalid", "a is invalid", "v1alpha1 v1beta1")]
+    public async Task Ensure_OnePatchFails_IsDoneOnlyIfTheObjectIsGone(HttpStatusCode status, string reason, string message, string stored)
     {
         Define("v1beta1", "v1alpha1 v1beta1");
         Put("a");
         _api.Refuse = (verb, path) =>
-            verb == "patch" && path.EndsWith("/a", StringComparison.Ordinal)
-                ? new KubernetesApiException(HttpStatusCode.NotFound, "NotFound", "a not found")
-                : null;
+            verb == "patch" && path.EndsWith("/a", StringComparison.Ordinal) ? new KubernetesApiException(status, reason, message) : null;
 
         await EnsureAsync();
 
-        Assert.Equal("v1beta1", await StoredAsync());
-    }
-
-    [Fact]
-    public async Task Ensure_OneObjectIsRefused_ListStays()
-    {
-        Define("v1beta1", "v1alpha1 v1beta1");
-        Put("a");
-        _api.Refuse = (verb, path) =>
-            verb == "patch" && path.EndsWith("/a", StringComparison.Ordinal)
-                ? new KubernetesApiException(HttpStatusCode.UnprocessableEntity, "Invalid", "a is invalid")
-                : null;
-
-        await EnsureAsync();
-
-        Assert.Equal("v1alpha1 v1beta1", await StoredAsync());
+        Assert.Equal(stored, await StoredAsync());
     }
 
     /// <param name="meanwhile">Happens while API servers learn of the definition.</param>
@@ -157,7 +135,7 @@ public sealed class StorageMigrationTests
 
     private void Put(string pool) => _api.Put(ResourceTypes.NodePools, new NodePool { Metadata = { Name = pool } });
 
-    private void Define(string storage, string stored) => _api.Put(Definitions.Plural, Definition(storage, stored));
+    private void Define(string storage, string stored) => _api.Put(ResourceTypes.Definitions.Plural, Definition(storage, stored));
 
     private async Task<string> StoredAsync()
     {

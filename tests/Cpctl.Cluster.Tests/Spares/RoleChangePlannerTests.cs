@@ -86,11 +86,7 @@ public sealed class RoleChangePlannerTests
             },
             count
         );
-        Assert.StartsWith(
-            expected,
-            Text(RoleChangePlanner.Next(SpareCase.Of(nodes) with { Replaced = [.. earlier] })),
-            StringComparison.Ordinal
-        );
+        Expect(SpareCase.Of(nodes) with { Replaced = [.. earlier] }, expected);
     }
 
     [Theory]
@@ -103,7 +99,7 @@ public sealed class RoleChangePlannerTests
         canary.Spec.TargetRevision = 2;
         canary.Status = canary.Status! with { Phase = phase, LastGoodRevision = 1, HighestRevision = 2 };
 
-        Assert.StartsWith(expected, Text(RoleChangePlanner.Next(state)), StringComparison.Ordinal);
+        Expect(state, expected);
     }
 
     [Fact]
@@ -159,8 +155,10 @@ public sealed class RoleChangePlannerTests
         Assert.Equal(why, ((CpctlException?)error)?.Why);
     }
 
-    private static void Expect(string nodes, int replicas, string expected) =>
-        Assert.StartsWith(expected, Text(RoleChangePlanner.Next(SpareCase.Of(nodes, replicas))), StringComparison.Ordinal);
+    private static void Expect(string nodes, int replicas, string expected) => Expect(SpareCase.Of(nodes, replicas), expected);
+
+    private static void Expect(RoleChangePlannerInputs state, string expected) =>
+        Assert.StartsWith(expected, Text(RoleChangePlanner.Next(state)), StringComparison.Ordinal);
 
     private static string Text(RoleChangeStep step) =>
         step switch

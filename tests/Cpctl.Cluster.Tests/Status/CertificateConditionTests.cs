@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Cluster.Status;
+using static Cpctl.Cluster.Tests.TestObjects;
 
 namespace Cpctl.Cluster.Tests.Status;
 
@@ -33,37 +34,23 @@ public sealed class CertificateConditionTests
     )
     {
         var renewAt = from is -300 && renewedBy is not null ? Now.AddDays(1) : Now.AddDays(from + 292);
-        var verdict = DegradedConditionRule.Decide(
-            Inputs(
-                new CertificateStatus
-                {
-                    Name = "apiserver",
-                    NotBefore = Now.AddDays(from),
-                    NotAfter = Now.AddDays(to),
-                    RenewAt = renewAt,
-                    RenewedBy = renewedBy,
-                }
-            )
-        );
+        var certificate = new CertificateStatus
+        {
+            Name = "apiserver",
+            NotBefore = Now.AddDays(from),
+            NotAfter = Now.AddDays(to),
+            RenewAt = renewAt,
+            RenewedBy = renewedBy,
+        };
+        var node = new ControlPlaneNode
+        {
+            Metadata = { Name = "cp1" },
+            Status = new() { Certificates = [certificate] },
+        };
+
+        var verdict = DegradedConditionRule.Decide(StatusInputsOf(new ControlPlane(), [node], Now));
 
         Assert.Equal((status, reason), (verdict.Status, verdict.Reason));
         Assert.Contains(message, verdict.Message, StringComparison.Ordinal);
     }
-
-    private static StatusInputs Inputs(CertificateStatus certificate) =>
-        new()
-        {
-            ControlPlane = new ControlPlane(),
-            Nodes =
-            [
-                new ControlPlaneNode
-                {
-                    Metadata = new ObjectMeta { Name = "cp1" },
-                    Status = new ControlPlaneNodeStatus { Certificates = [certificate] },
-                },
-            ],
-            Rollout = [],
-            VersionOf = _ => null,
-            Now = Now,
-        };
 }

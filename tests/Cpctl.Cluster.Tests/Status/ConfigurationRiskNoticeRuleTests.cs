@@ -1,6 +1,7 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Cluster.Status;
 using Cpctl.TestSupport;
+using static Cpctl.Cluster.Tests.TestObjects;
 
 namespace Cpctl.Cluster.Tests.Status;
 
@@ -40,14 +41,7 @@ public sealed class ConfigurationRiskNoticeRuleTests
     public void Status_Notices_LeaveHealthAlone()
     {
         var cluster = ReportedCluster.ReportedControlPlane();
-        var inputs = new StatusInputs
-        {
-            ControlPlane = cluster,
-            Nodes = [],
-            Rollout = [],
-            VersionOf = _ => null,
-            Now = ReportedCluster.Now,
-        };
+        var inputs = StatusInputsOf(cluster, [], ReportedCluster.Now);
         var status = ControlPlaneStatusBuilder.Build(inputs with { Rules = [new ConfigurationRiskNoticeRule(() => [])] });
         Assert.Equal(ControlPlaneStatusBuilder.Build(inputs).Conditions, status.Conditions);
 
@@ -58,16 +52,7 @@ public sealed class ConfigurationRiskNoticeRuleTests
 
     private static string Reasons(string zones, Action<ControlPlane> change)
     {
-        var members = zones.Select(
-            (_, index) =>
-                new EtcdMemberStatus
-                {
-                    Name = $"cp{index}",
-                    Id = $"{index}",
-                    Healthy = true,
-                    ClientURLs = [$"https://10.0.0.{index}:2379"],
-                }
-        );
+        var members = zones.Select((_, index) => Voter($"cp{index}", $"{index}") with { ClientURLs = [$"https://10.0.0.{index}:2379"] });
         var nodes = zones.Select(
             (zone, index) =>
                 new KubeNode

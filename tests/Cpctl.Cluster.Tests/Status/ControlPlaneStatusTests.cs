@@ -7,18 +7,30 @@ using Cpctl.KubeClient;
 using Cpctl.KubeClient.Runtime;
 using Cpctl.StaticPods.Rollouts;
 using Cpctl.TestSupport;
+using static Cpctl.Cluster.Tests.TestObjects;
 
 namespace Cpctl.Cluster.Tests.Status;
 
 [Trait("Category", "Unit")]
-public class ControlPlaneStatusTests
+public sealed class ControlPlaneStatusTests : IAsyncLifetime
 {
     private readonly FakeCluster _cluster = new(TestSpecs.Spec());
+
+    private Condition Available => _cluster.Condition(ConditionTypes.Available);
+
+    private Condition Progressing => _cluster.Condition(ConditionTypes.Progressing);
+
+    private Condition Degraded => _cluster.Condition(ConditionTypes.Degraded);
+
+    private Condition SpecValid => _cluster.Condition(ConditionTypes.SpecValid);
+
+    public async ValueTask InitializeAsync() => await _cluster.WellAsync();
+
+    public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
     [Fact]
     public async Task Reconcile_AllIsWell_SaysSo()
     {
-        await _cluster.WellAsync();
         await _cluster.ReconcilePoolsAsync();
         _cluster.Progress.Waves.Publish(BatchRolloutControllerKind.AddOns, []);
         _cluster.Progress.Waves.Publish(BatchRolloutControllerKind.Manifests, []);
@@ -50,7 +62,6 @@ public class ControlPlaneStatusTests
     [Fact]
     public async Task Reconcile_NothingChanged_OnlyRenewsItEveryTenSeconds()
     {
-        await _cluster.WellAsync();
         _cluster.Kubernetes.Writes.Clear();
         await _cluster.ReconcileStatusAsync();
         var before = _cluster.ControlPlane;
@@ -71,7 +82,6 @@ public class ControlPlaneStatusTests
     [Fact]
     public async Task Reconcile_TheStatusIsRefused_TheOperatorKnowsWhy()
     {
-        await _cluster.WellAsync();
         _cluster.Kubernetes.AfterPatch = _ =>
             throw new KubernetesApiException(HttpStatusCode.Forbidden, "Forbidden", "controlplanes.cpctl.dev is forbidden");
         await Assert.ThrowsAsync<KubernetesApiException>(_cluster.ReconcileStatusAsync);
@@ -86,7 +96,6 @@ public class ControlPlaneStatusTests
     [Fact]
     public async Task Reconcile_SaidToBeSilent_TakesItsWordBack()
     {
-        await _cluster.WellAsync();
         await _cluster.ReconcileStatusAsync();
         var patch = OperatorDownStatusBuilder.Patch(_cluster.ControlPlane, "no operator leads", _cluster.Time.GetUtcNow())!;
         await _cluster.Kubernetes.MergePatchStatusAsync(
@@ -98,17 +107,13 @@ public class ControlPlaneStatusTests
         );
         await _cluster.ReconcileStatusAsync();
 
-        Assert.Equal(
-            ("False", "AsExpected"),
-            (_cluster.Condition(ConditionTypes.Degraded).Status, _cluster.Condition(ConditionTypes.Degraded).Reason)
-        );
-        Assert.Equal("True", _cluster.Condition(ConditionTypes.Available).Status);
+        Assert.Equal(("False", "AsExpected"), (Degraded.Status, Degraded.Reason));
+        Assert.Equal("True", Available.Status);
     }
 
     [Fact]
     public async Task Reconcile_AKmsPluginIsSilent_NamesNodeSocketAndReason()
     {
-        await _cluster.WellAsync();
         var node = _cluster.Node("cp2");
         node.Status!.KmsPlugins =
         [
@@ -117,10 +122,10 @@ public class ControlPlaneStatusTests
         _cluster.Kubernetes.Put(ResourceTypes.ControlPlaneNodes, node);
         await _cluster.ReconcileStatusAsync();
 
-        Assert.Equal("KmsPluginNotReady", _cluster.Condition(ConditionTypes.Degraded).Reason);
+        Assert.Equal("KmsPluginNotReady", Degraded.Reason);
         Assert.StartsWith(
             "the KMS plugin at unix:///run/kms/plugin.sock on cp2 can't be used: it does not answer: Connection refused (",
-            _cluster.Condition(ConditionTypes.Degraded).Message,
+            Degraded.Message,
             StringComparison.Ordinal
         );
     }
@@ -128,39 +133,33 @@ public class ControlPlaneStatusTests
     [Fact]
     public async Task Reconcile_ConditionStays_KeepsItsTransitionTime()
     {
-        await _cluster.WellAsync();
         await _cluster.ReconcileStatusAsync();
         var since = _cluster.Time.GetUtcNow();
         _cluster.Time.Advance(TimeSpan.FromSeconds(50));
         _cluster.PutNode("cp2", target: 1, runs: 1, ready: false);
         await _cluster.ReconcileStatusAsync();
 
-        Assert.Equal(since, _cluster.Condition(ConditionTypes.Available).LastTransitionTime);
-        Assert.Equal(_cluster.Time.GetUtcNow(), _cluster.Condition(ConditionTypes.Degraded).LastTransitionTime);
+        Assert.Equal(since, Available.LastTransitionTime);
+        Assert.Equal(_cluster.Time.GetUtcNow(), Degraded.LastTransitionTime);
     }
 
     [Fact]
     public async Task Reconcile_RevisionFailed_SaysWhereAndWhyAndWhatToDo()
     {
-        await _cluster.WellAsync();
         _cluster.SetSpec(StatusSteps.Changed("2h"));
         await _cluster.ReconcileRevisionsAsync();
         _cluster.PutNode("cp1", target: 2, runs: 1, failed: 2);
         _cluster.Progress.Step = new RolloutStep.Stopped("cp1", 2, "revision 2 failed on cp1");
         await _cluster.ReconcileStatusAsync();
 
-        var degraded = _cluster.Condition(ConditionTypes.Degraded);
-        Assert.Equal(("True", "RevisionFailed"), (degraded.Status, degraded.Reason));
+        Assert.Equal(("True", "RevisionFailed"), (Degraded.Status, Degraded.Reason));
         Assert.Contains(
             "revision 2 failed on cp1, which runs 1 again: kube-apiserver: exit code 1",
-            degraded.Message,
+            Degraded.Message,
             StringComparison.Ordinal
         );
-        Assert.Contains("cpctl rollout retry", degraded.Message, StringComparison.Ordinal);
-        Assert.Equal(
-            ("False", "RevisionFailed"),
-            (_cluster.Condition(ConditionTypes.Progressing).Status, _cluster.Condition(ConditionTypes.Progressing).Reason)
-        );
+        Assert.Contains("cpctl rollout retry", Degraded.Message, StringComparison.Ordinal);
+        Assert.Equal(("False", "RevisionFailed"), (Progressing.Status, Progressing.Reason));
         Assert.Equal("False", _cluster.Condition(ConditionTypes.Upgradeable).Status);
     }
 
@@ -170,7 +169,6 @@ public class ControlPlaneStatusTests
     public async Task Reconcile_AClockIsAnHourOff_SaysWhoseAndTheNodeIsHeardOf(int minutes, string told)
     {
         var off = TimeSpan.FromMinutes(minutes);
-        await _cluster.WellAsync();
         _cluster.PutNode("cp2", target: 1, runs: 1, clock: off);
         await _cluster.ReconcileStatusAsync();
         _cluster.Time.Advance(TimeSpan.FromSeconds(30));
@@ -178,37 +176,31 @@ public class ControlPlaneStatusTests
         _cluster.PutNode("cp2", target: 1, runs: 1, clock: off);
         await _cluster.ReconcileStatusAsync();
 
-        Assert.Equal("ClockDiffers", _cluster.Condition(ConditionTypes.Degraded).Reason);
-        Assert.StartsWith(told, _cluster.Condition(ConditionTypes.Degraded).Message, StringComparison.Ordinal);
+        Assert.Equal("ClockDiffers", Degraded.Reason);
+        Assert.StartsWith(told, Degraded.Message, StringComparison.Ordinal);
 
         _cluster.Time.Advance(TimeSpan.FromMinutes(2));
         _cluster.PutNode("cp1", target: 1, runs: 1);
         await _cluster.ReconcileStatusAsync();
 
-        Assert.Equal("NodeSilent", _cluster.Condition(ConditionTypes.Degraded).Reason);
+        Assert.Equal("NodeSilent", Degraded.Reason);
     }
 
     [Fact]
     public async Task Reconcile_AgentFellSilent_SaysSinceWhen()
     {
-        await _cluster.WellAsync();
         _cluster.Time.Advance(TimeSpan.FromMinutes(2));
         _cluster.PutNode("cp2", target: 1, runs: 1);
         await _cluster.ReconcileStatusAsync();
 
-        Assert.Equal("NodeSilent", _cluster.Condition(ConditionTypes.Degraded).Reason);
-        Assert.Contains(
-            "cp1 has not reported since 2026-01-01T12:00:00Z",
-            _cluster.Condition(ConditionTypes.Degraded).Message,
-            StringComparison.Ordinal
-        );
-        Assert.Equal("True", _cluster.Condition(ConditionTypes.Available).Status);
+        Assert.Equal("NodeSilent", Degraded.Reason);
+        Assert.Contains("cp1 has not reported since 2026-01-01T12:00:00Z", Degraded.Message, StringComparison.Ordinal);
+        Assert.Equal("True", Available.Status);
     }
 
     [Fact]
     public async Task Reconcile_FieldOfALaterRelease_IsValidAndSaidToWait()
     {
-        await _cluster.WellAsync();
         var spec = TestSpecs.Spec();
         spec.Kubelet = new KubeletSpec { Configuration = new JsonObject { ["seccompDefault"] = true } };
         _cluster.SetSpec(spec);
@@ -216,24 +208,20 @@ public class ControlPlaneStatusTests
 
         Assert.Equal(
             ("True", "the spec can be rendered; spec.kubelet.seccompDefault has no effect before v1.22"),
-            (_cluster.Condition(ConditionTypes.SpecValid).Status, _cluster.Condition(ConditionTypes.SpecValid).Message)
+            (SpecValid.Status, SpecValid.Message)
         );
     }
 
     [Fact]
     public async Task Reconcile_SpecBreaksARule_SaysWhich()
     {
-        await _cluster.WellAsync();
         var spec = TestSpecs.Spec();
         spec.Networking = new NetworkingSpec { DnsDomain = "other.local" };
         _cluster.SetSpec(spec);
         await _cluster.ReconcileStatusAsync();
 
-        Assert.Equal(
-            ("False", "Invalid"),
-            (_cluster.Condition(ConditionTypes.SpecValid).Status, _cluster.Condition(ConditionTypes.SpecValid).Reason)
-        );
-        Assert.Contains("spec.networking.dnsDomain", _cluster.Condition(ConditionTypes.SpecValid).Message, StringComparison.Ordinal);
+        Assert.Equal(("False", "Invalid"), (SpecValid.Status, SpecValid.Reason));
+        Assert.Contains("spec.networking.dnsDomain", SpecValid.Message, StringComparison.Ordinal);
         Assert.Equal("SpecInvalid", _cluster.Condition(ConditionTypes.Upgradeable).Reason);
     }
 
@@ -243,61 +231,26 @@ public class ControlPlaneStatusTests
     [InlineData(1, "False", "EtcdWithoutQuorum")]
     public async Task Reconcile_EtcdVoters_DecideAboutAvailability(int healthy, string status, string reason)
     {
-        await _cluster.WellAsync();
-        PutMembers([
-            .. Enumerable
-                .Range(1, 3)
-                .Select(i => new EtcdMemberStatus
-                {
-                    Name = $"cp{i}",
-                    Id = $"{i}",
-                    Healthy = i <= healthy,
-                }),
-        ]);
+        PutMembers([.. Enumerable.Range(1, 3).Select(i => Voter($"cp{i}", $"{i}", isHealthy: i <= healthy))]);
         await _cluster.ReconcileStatusAsync();
 
-        Assert.Equal(
-            (status, reason),
-            (_cluster.Condition(ConditionTypes.Available).Status, _cluster.Condition(ConditionTypes.Available).Reason)
-        );
+        Assert.Equal((status, reason), (Available.Status, Available.Reason));
     }
 
     [Fact]
     public async Task Reconcile_MemberOfNoNode_IsReportedButNotBootstraps()
     {
-        await _cluster.WellAsync();
-        PutMembers(
-            new()
-            {
-                Name = "ghost",
-                Id = "9",
-                Healthy = true,
-            },
-            new()
-            {
-                Name = "bootstrap",
-                Id = "8",
-                Healthy = true,
-            }
-        );
+        PutMembers(Voter("ghost", "9"), Voter("bootstrap", "8"));
         await _cluster.ReconcileStatusAsync();
 
-        Assert.Equal("EtcdMemberWithoutNode", _cluster.Condition(ConditionTypes.Degraded).Reason);
-        Assert.DoesNotContain("bootstrap", _cluster.Condition(ConditionTypes.Degraded).Message, StringComparison.Ordinal);
+        Assert.Equal("EtcdMemberWithoutNode", Degraded.Reason);
+        Assert.DoesNotContain("bootstrap", Degraded.Message, StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task Reconcile_EtcdsPartOfTheStatus_IsLeftAlone()
     {
-        await _cluster.WellAsync();
-        PutMembers(
-            new EtcdMemberStatus
-            {
-                Name = "cp1",
-                Id = "1",
-                Healthy = true,
-            }
-        );
+        PutMembers(Voter("cp1", "1"));
         await _cluster.ReconcileStatusAsync();
 
         Assert.Single(_cluster.ControlPlane.Status!.Etcd!.Members);
@@ -306,7 +259,6 @@ public class ControlPlaneStatusTests
     [Fact]
     public async Task Reconcile_NodesOfTwoVersions_TellsTheLower()
     {
-        await _cluster.WellAsync();
         _cluster.SetSpec(TestSpecs.Spec("v1.21.0"));
         await _cluster.ReconcileRevisionsAsync();
         _cluster.PutNode("cp1", target: 2, runs: 2);
@@ -322,7 +274,6 @@ public class ControlPlaneStatusTests
     [Fact]
     public async Task Reconcile_AComponentEndsForItsLeaseIsRefused_TheWebhookIsBlamed()
     {
-        await _cluster.WellAsync();
         var node = _cluster.Node("cp2");
         node.Status!.Operator = new OperatorStatus
         {
@@ -337,17 +288,16 @@ public class ControlPlaneStatusTests
         _cluster.Kubernetes.Put(ResourceTypes.ControlPlaneNodes, node);
         await _cluster.ReconcileStatusAsync();
 
-        var degraded = _cluster.Condition(ConditionTypes.Degraded);
-        Assert.Equal("ComponentNotReady", degraded.Reason);
+        Assert.Equal("ComponentNotReady", Degraded.Reason);
         Assert.Contains(
             "kube-scheduler on cp2 is not ready: it is not running yet (it exits when it can't renew its lease",
-            degraded.Message,
+            Degraded.Message,
             StringComparison.Ordinal
         );
-        Assert.Contains("\"leases.example.com\"", degraded.Message, StringComparison.Ordinal);
+        Assert.Contains("\"leases.example.com\"", Degraded.Message, StringComparison.Ordinal);
         Assert.EndsWith(
             "kube-apiserver on cp2 is not ready: no answer (its log on the node shows more)",
-            degraded.Message,
+            Degraded.Message,
             StringComparison.Ordinal
         );
     }

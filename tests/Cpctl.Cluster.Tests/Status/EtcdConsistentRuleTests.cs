@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Cluster.Status;
+using static Cpctl.Cluster.Tests.TestObjects;
 
 namespace Cpctl.Cluster.Tests.Status;
 
@@ -107,12 +108,5 @@ public sealed class EtcdConsistentRuleTests
     }
 
     private static StatusInputs Inputs(EtcdClusterStatus etcd) =>
-        new()
-        {
-            ControlPlane = new ControlPlane { Status = new ControlPlaneStatus { Etcd = etcd } },
-            Nodes = [],
-            Rollout = [],
-            VersionOf = _ => null,
-            Now = DateTimeOffset.UnixEpoch,
-        };
+        StatusInputsOf(new ControlPlane { Status = new ControlPlaneStatus { Etcd = etcd } }, [], DateTimeOffset.UnixEpoch);
 }

@@ -10,14 +10,15 @@ public class ManifestsAppliedRuleTests
 {
     private readonly FakeCluster _cluster = new(TestSpecs.Spec());
 
+    private Condition ManifestsApplied => _cluster.Condition(ConditionTypes.ManifestsApplied);
+
     [Fact]
     public async Task Reconcile_RefusedObjects_AreToldAndNeitherDegradeNorStopAnything()
     {
         _cluster.PutNode("cp1", target: 1, runs: 1);
         await _cluster.ReconcileStatusAsync();
         var before = _cluster.ControlPlane.Status!.Conditions;
-        _cluster.Manifests = new ManifestReconcileResult(2, 7, ["a", "b", "c", "d", "e"], []);
-        await _cluster.ReconcileStatusAsync();
+        await ReconcileAsync(new(2, 7, ["a", "b", "c", "d", "e"], []));
 
         var after = _cluster.ControlPlane.Status!.Conditions;
         Assert.Equal(
@@ -39,8 +40,7 @@ public class ManifestsAppliedRuleTests
     )]
     public async Task Reconcile_Report_GivesTheCondition(int sets, int applied, string kept, string? expected)
     {
-        _cluster.Manifests = new ManifestReconcileResult(sets, applied, [], kept.Length == 0 ? [] : [kept]);
-        await _cluster.ReconcileStatusAsync();
+        await ReconcileAsync(new(sets, applied, [], kept.Length == 0 ? [] : [kept]));
 
         var condition = _cluster.ControlPlane.Status!.Conditions.SingleOrDefault(one => one.Type == ConditionTypes.ManifestsApplied);
         Assert.StartsWith(
@@ -53,17 +53,12 @@ public class ManifestsAppliedRuleTests
     [Fact]
     public async Task Reconcile_WorkloadWithoutPods_IsTold()
     {
-        _cluster.Manifests = new ManifestReconcileResult(1, 4, [], [])
-        {
-            Stopped = ["DaemonSet kube-system/kube-proxy has 0 of 3 pods available"],
-        };
-        await _cluster.ReconcileStatusAsync();
+        await ReconcileAsync(new(1, 4, [], []) { Stopped = ["DaemonSet kube-system/kube-proxy has 0 of 3 pods available"] });
 
-        var condition = _cluster.ControlPlane.Status!.Conditions.Single(one => one.Type == ConditionTypes.ManifestsApplied);
-        Assert.Equal((ConditionStatus.True, ConditionReasons.NoPods), (condition.Status, condition.Reason));
+        Assert.Equal((ConditionStatus.True, ConditionReasons.NoPods), (ManifestsApplied.Status, ManifestsApplied.Reason));
         Assert.StartsWith(
             "4 objects of 1 sets are applied, but DaemonSet kube-system/kube-proxy has 0 of 3 pods available; ",
-            condition.Message,
+            ManifestsApplied.Message,
             StringComparison.Ordinal
         );
     }
@@ -71,44 +66,35 @@ public class ManifestsAppliedRuleTests
     [Fact]
     public async Task Reconcile_WorkloadWithoutPods_HidesNoObjectThatIsKept()
     {
-        _cluster.Manifests = new ManifestReconcileResult(1, 4, [], ["Namespace n"])
-        {
-            Stopped = ["Deployment a/b has 0 of 1 pods available"],
-        };
-        await _cluster.ReconcileStatusAsync();
+        await ReconcileAsync(new(1, 4, [], ["Namespace n"]) { Stopped = ["Deployment a/b has 0 of 1 pods available"] });
 
-        var condition = _cluster.ControlPlane.Status!.Conditions.Single(one => one.Type == ConditionTypes.ManifestsApplied);
-        Assert.Equal(ConditionReasons.NoPods, condition.Reason);
-        Assert.Contains("Deployment a/b has 0 of 1 pods available", condition.Message, StringComparison.Ordinal);
-        Assert.Contains("kept because others may need them or their data: Namespace n; ", condition.Message, StringComparison.Ordinal);
+        Assert.Equal(ConditionReasons.NoPods, ManifestsApplied.Reason);
+        Assert.Contains("Deployment a/b has 0 of 1 pods available", ManifestsApplied.Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "kept because others may need them or their data: Namespace n; ",
+            ManifestsApplied.Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
     public async Task Reconcile_KeptSet_IsANoticeWithTheCommandAlsoUnderANewLeader()
     {
-        _cluster.Manifests = new ManifestReconcileResult(0, 0, [], []) { KeptSets = [new RetainedManifestSet("net", "kubectl delete it")] };
-        await _cluster.ReconcileStatusAsync();
-        _cluster.Manifests = null;
-        await _cluster.ReconcileStatusAsync();
+        await ReconcileAsync(new(0, 0, [], []) { KeptSets = [new RetainedManifestSet("net", "kubectl delete it")] });
+        await ReconcileAsync(report: null);
 
-        var status = _cluster.ControlPlane.Status!;
-        var notice = Assert.Single(status.Notices, one => one.Reason == NoticeReasons.SetKept);
+        var notice = Assert.Single(_cluster.ControlPlane.Status!.Notices, one => one.Reason == NoticeReasons.SetKept);
         Assert.Matches("^set net has left the spec.*`kubectl delete it`", notice.Message);
-        Assert.Equal(ConditionReasons.ObjectsKept, status.Conditions.Single(one => one.Type == ConditionTypes.ManifestsApplied).Reason);
+        Assert.Equal(ConditionReasons.ObjectsKept, ManifestsApplied.Reason);
     }
 
     [Fact]
     public async Task Reconcile_AnotherOperatorLeads_RepeatsTheConditionUntilItKnows()
     {
-        _cluster.Manifests = new ManifestReconcileResult(1, 1, [], []);
-        await _cluster.ReconcileStatusAsync();
-        _cluster.Manifests = null;
-        await _cluster.ReconcileStatusAsync();
+        await ReconcileAsync(new(1, 1, [], []));
+        await ReconcileAsync(report: null);
 
-        Assert.Equal(
-            ConditionStatus.True,
-            _cluster.ControlPlane.Status!.Conditions.Single(one => one.Type == ConditionTypes.ManifestsApplied).Status
-        );
+        Assert.Equal(ConditionStatus.True, ManifestsApplied.Status);
     }
 
     [Fact]
@@ -119,9 +105,12 @@ public class ManifestsAppliedRuleTests
         var cluster = new FakeCluster(spec);
         await cluster.ReconcileStatusAsync();
 
-        Assert.Equal(
-            ConditionReasons.Starting,
-            cluster.ControlPlane.Status!.Conditions.Single(one => one.Type == ConditionTypes.ManifestsApplied).Reason
-        );
+        Assert.Equal(ConditionReasons.Starting, cluster.Condition(ConditionTypes.ManifestsApplied).Reason);
+    }
+
+    private Task ReconcileAsync(ManifestReconcileResult? report)
+    {
+        _cluster.Manifests = report;
+        return _cluster.ReconcileStatusAsync();
     }
 }

@@ -2,6 +2,7 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Cluster.Status;
 using Cpctl.StaticPods.NodeObjects;
 using CsCheck;
+using static Cpctl.Cluster.Tests.TestObjects;
 
 namespace Cpctl.Cluster.Tests.Status;
 
@@ -54,16 +55,8 @@ public sealed class NodeProblemRulesTests
                 for (var i = 0; i < nodes.Length; i++)
                     nodes[i].Metadata.Name = $"cp{i + 1}";
                 var controlPlane = new ControlPlane();
-                var condition = DegradedConditionRule.Decide(
-                    new StatusInputs
-                    {
-                        ControlPlane = controlPlane,
-                        Nodes = nodes,
-                        Rollout = RolloutNodeList.Read(nodes, controlPlane, Now),
-                        VersionOf = _ => null,
-                        Now = Now,
-                    }
-                );
+                var inputs = StatusInputsOf(controlPlane, nodes, Now) with { Rollout = RolloutNodeList.Read(nodes, controlPlane, Now) };
+                var condition = DegradedConditionRule.Decide(inputs);
 
                 var judged = NodeProblemRules.Judge(controlPlane, nodes, Now, cause: null);
 

@@ -6,23 +6,25 @@ namespace Cpctl.Cluster.Tests.Status;
 
 /// <summary>What the status says between an edit of the spec and its revision.</summary>
 [Trait("Category", "Unit")]
-public sealed class ObservedGenerationTests
+public sealed class ObservedGenerationTests : IAsyncLifetime
 {
     private readonly FakeCluster _cluster = new(TestSpecs.Spec());
+
+    private Condition Progressing => _cluster.Condition(ConditionTypes.Progressing);
+
+    public async ValueTask InitializeAsync() => await _cluster.WellAsync();
+
+    public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
     [Fact]
     public async Task Reconcile_AnEditHasNoRevisionYet_IsNotObservedAndNothingIsComplete()
     {
-        await _cluster.WellAsync();
         await _cluster.ReconcileStatusAsync();
         _cluster.SetSpec(StatusSteps.Changed("2h"));
         await _cluster.ReconcileStatusAsync();
 
         Assert.Equal(1, _cluster.ControlPlane.Status!.ObservedGeneration);
-        Assert.Equal(
-            ("True", "RevisionPending"),
-            (_cluster.Condition(ConditionTypes.Progressing).Status, _cluster.Condition(ConditionTypes.Progressing).Reason)
-        );
+        Assert.Equal(("True", "RevisionPending"), (Progressing.Status, Progressing.Reason));
         Assert.Equal("False", _cluster.Condition(ConditionTypes.Upgradeable).Status);
         Assert.All(_cluster.ControlPlane.Status.Conditions, condition => Assert.Equal(2, condition.ObservedGeneration));
     }
@@ -30,55 +32,45 @@ public sealed class ObservedGenerationTests
     [Fact]
     public async Task Reconcile_TheRolloutHasNotSeenTheNewRevisionYet_NothingIsComplete()
     {
-        await _cluster.WellAsync();
         _cluster.SetSpec(StatusSteps.Changed("2h"));
         await _cluster.ReconcileRevisionsAsync();
         await _cluster.ReconcileStatusAsync();
 
         Assert.Equal((2, 2), (_cluster.ControlPlane.Status!.ObservedGeneration, _cluster.ControlPlane.Status.LatestRevision));
-        Assert.Equal(
-            ("True", "RollingOut"),
-            (_cluster.Condition(ConditionTypes.Progressing).Status, _cluster.Condition(ConditionTypes.Progressing).Reason)
-        );
+        Assert.Equal(("True", "RollingOut"), (Progressing.Status, Progressing.Reason));
     }
 
     [Fact]
     public async Task Reconcile_AnEditWithoutEffectOnNodes_IsObservedAtOnce()
     {
-        await _cluster.WellAsync();
         _cluster.SetSpec(_cluster.ControlPlane.Spec with { Rollout = new RolloutSpec { Paused = true } });
         await _cluster.ReconcileStatusAsync();
 
         Assert.Equal(2, _cluster.ControlPlane.Status!.ObservedGeneration);
-        Assert.Equal("AsExpected", _cluster.Condition(ConditionTypes.Progressing).Reason);
+        Assert.Equal("AsExpected", Progressing.Reason);
     }
 
     [Fact]
     public async Task Reconcile_NewestRevisionIsDeletedWithAnEdit_NeverSaysAsExpected()
     {
-        await _cluster.WellAsync();
         _cluster.SetSpec(StatusSteps.Changed("2h"));
         await _cluster.ReconcileRevisionsAsync();
         _cluster.PutNode("cp1", target: 2, runs: 2);
         _cluster.PutNode("cp2", target: 2, runs: 2);
         await _cluster.ReconcileStatusAsync();
-        Assert.Equal("AsExpected", _cluster.Condition(ConditionTypes.Progressing).Reason);
+        Assert.Equal("AsExpected", Progressing.Reason);
 
         await _cluster.DeleteRevisionsAsync(2);
         _cluster.SetSpec(StatusSteps.Changed("3h"));
         await _cluster.ReconcileStatusAsync();
 
         Assert.Equal((2, 2), (_cluster.ControlPlane.Status!.ObservedGeneration, _cluster.ControlPlane.Status.LatestRevision));
-        Assert.Equal(
-            ("True", "RevisionPending"),
-            (_cluster.Condition(ConditionTypes.Progressing).Status, _cluster.Condition(ConditionTypes.Progressing).Reason)
-        );
+        Assert.Equal(("True", "RevisionPending"), (Progressing.Status, Progressing.Reason));
     }
 
     [Fact]
     public async Task Reconcile_SpecMakesNoRevision_IsObservedAndNotAsExpected()
     {
-        await _cluster.WellAsync();
         var spec = TestSpecs.Spec();
         spec.Networking = new NetworkingSpec { DnsDomain = "other.local" };
         await _cluster.ReconcileStatusAsync();
@@ -86,16 +78,12 @@ public sealed class ObservedGenerationTests
         await _cluster.ReconcileStatusAsync();
 
         Assert.Equal((2, 1), (_cluster.ControlPlane.Status!.ObservedGeneration, _cluster.ControlPlane.Status.ProvenGeneration));
-        Assert.Equal(
-            ("False", "SpecInvalid"),
-            (_cluster.Condition(ConditionTypes.Progressing).Status, _cluster.Condition(ConditionTypes.Progressing).Reason)
-        );
+        Assert.Equal(("False", "SpecInvalid"), (Progressing.Status, Progressing.Reason));
     }
 
     [Fact]
     public async Task Reconcile_ATrialWaitsForItsVerification_ProgressingSaysWhy()
     {
-        await _cluster.WellAsync();
         await _cluster.ReconcileStatusAsync();
         _cluster.SetSpec(StatusSteps.Changed("2h"));
         var stored = _cluster.ControlPlane;
@@ -114,14 +102,13 @@ public sealed class ObservedGenerationTests
 
         Assert.Equal(
             "generation 2 of the spec has no revision yet: the trial of v1.21.0 waits to start until `verify` has run (a webhook is down)",
-            _cluster.Condition(ConditionTypes.Progressing).Message
+            Progressing.Message
         );
     }
 
     [Fact]
     public async Task Reconcile_BetweenTwoRenewals_ComesBackWhenTheNextIsDue()
     {
-        await _cluster.WellAsync();
         await _cluster.ReconcileStatusAsync();
         await _cluster.ReconcileStatusAsync();
         _cluster.Time.Advance(TimeSpan.FromSeconds(7));
@@ -133,7 +120,6 @@ public sealed class ObservedGenerationTests
     [Fact]
     public async Task Reconcile_NothingIsDegraded_ClaimsOnlyThatNoProblemLasts()
     {
-        await _cluster.WellAsync();
         await _cluster.ReconcileStatusAsync();
 
         Assert.Equal("no lasting problems", _cluster.Condition(ConditionTypes.Degraded).Message);

@@ -18,18 +18,8 @@ public sealed class ReadyConditionRuleTests
     public void Decide_AChange_IsReadyOrStalledOrNeither(string available, string spec, string progress, string ready, string stalled)
     {
         var verdicts = ReadyConditionRule.Decide(
-            new ConditionResult(
-                ConditionTypes.Available,
-                available,
-                available == "True" ? ConditionReasons.AsExpected : ConditionReasons.NoApiServerReady,
-                ""
-            ),
-            new ConditionResult(
-                ConditionTypes.SpecValid,
-                spec,
-                spec == "True" ? ConditionReasons.AsExpected : ConditionReasons.Invalid,
-                ""
-            ),
+            Result(ConditionTypes.Available, available, ConditionReasons.NoApiServerReady),
+            Result(ConditionTypes.SpecValid, spec, ConditionReasons.Invalid),
             new ConditionResult(ConditionTypes.Progressing, ConditionStatus.False, progress, "")
         );
 
@@ -38,4 +28,7 @@ public sealed class ReadyConditionRuleTests
             verdicts.Select(verdict => $"{verdict.Type} {verdict.Status} {verdict.Reason}")
         );
     }
+
+    private static ConditionResult Result(string type, string status, string reasonIfFalse) =>
+        new(type, status, status == "True" ? ConditionReasons.AsExpected : reasonIfFalse, "");
 }

@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Cluster.Status;
+using static Cpctl.Cluster.Tests.TestObjects;
 using static Cpctl.TestSupport.ReportedCluster;
 
 namespace Cpctl.Cluster.Tests.Status;
@@ -28,33 +29,14 @@ public sealed class StatusReportBuilderTests
     [InlineData("SpecValid", "False", "is invalid: why")]
     public void OfCluster_BadCondition_IsAProblem(string type, string status, string expected)
     {
-        var cluster = ReportedControlPlane();
-        cluster.Status!.Conditions =
-        [
-            new Condition
-            {
-                Type = type,
-                Status = status,
-                Message = "why",
-            },
-        ];
+        var cluster = ClusterWith(Condition(type, status, "why"));
         ExpectProblem(expected, cluster, Node("cp1"));
     }
 
     [Fact]
     public void OfCluster_ManifestsWithoutPods_AreAProblemAlthoughTheyAreApplied()
     {
-        var cluster = ReportedControlPlane();
-        cluster.Status!.Conditions =
-        [
-            new Condition
-            {
-                Type = "ManifestsApplied",
-                Status = "True",
-                Reason = "NoPods",
-                Message = "why",
-            },
-        ];
+        var cluster = ClusterWith(Condition("ManifestsApplied", "True", "why", reason: "NoPods"));
         ExpectProblem("without running pods: why", cluster, Node("cp1"));
     }
 
@@ -64,38 +46,17 @@ public sealed class StatusReportBuilderTests
     [InlineData("Upgradeable", "False")]
     public void OfCluster_HarmlessCondition_IsNone(string type, string status)
     {
-        var cluster = ReportedControlPlane();
-        cluster.Status!.Conditions =
-        [
-            new Condition
-            {
-                Type = type,
-                Status = status,
-                Message = "why",
-            },
-        ];
+        var cluster = ClusterWith(Condition(type, status, "why"));
         Assert.Equal(ClusterHealthState.Healthy, StatusReportBuilder.OfCluster(cluster, [Node("cp1")], Now).Health);
     }
 
     [Fact]
     public void OfCluster_DegradedNamesWhatAnotherConditionIsAbout_SaysItOnce()
     {
-        var cluster = ReportedControlPlane();
-        cluster.Status!.Conditions =
-        [
-            new Condition
-            {
-                Type = "Degraded",
-                Status = "True",
-                Message = "cp3 is silent; etcd on cp2 differs",
-            },
-            new Condition
-            {
-                Type = "EtcdConsistent",
-                Status = "False",
-                Message = "etcd on cp2 differs",
-            },
-        ];
+        var cluster = ClusterWith(
+            Condition("Degraded", "True", "cp3 is silent; etcd on cp2 differs"),
+            Condition("EtcdConsistent", "False", "etcd on cp2 differs")
+        );
 
         Assert.Equal(["degraded: cp3 is silent; etcd on cp2 differs"], StatusReportBuilder.OfCluster(cluster, [Node("cp1")], Now).Problems);
     }
@@ -175,23 +136,8 @@ public sealed class StatusReportBuilderTests
             new ComponentStatus { Name = "kube-scheduler", Message = "it is not running yet" },
             new ComponentStatus { Name = "kube-apiserver", Message = "no answer" },
         ];
-        var cluster = ReportedControlPlane();
-        cluster.Status!.Conditions =
-        [
-            new Condition
-            {
-                Type = "Degraded",
-                Status = "True",
-                Reason = "ComponentNotReady",
-                Message = "kube-scheduler on cp1 is not ready",
-            },
-        ];
-        var local = new NodeReport
-        {
-            Time = Now,
-            Node = Node("cp1"),
-            ApiProblem = Webhook,
-        };
+        var cluster = ClusterWith(Condition("Degraded", "True", "kube-scheduler on cp1 is not ready", reason: "ComponentNotReady"));
+        var local = AgentReport(Node("cp1"), Webhook);
 
         var problems = StatusReportBuilder.OfCluster(cluster, [node], Now, "no operator works: …", local).Problems;
 
@@ -212,20 +158,7 @@ public sealed class StatusReportBuilderTests
     public void OfCluster_OnlyTheAgentIsRefused_ItsNodeNamesTheWebhook() =>
         Assert.Equal(
             [$"cp1: its agent can't report to the API server: {Webhook}"],
-            StatusReportBuilder
-                .OfCluster(
-                    ReportedControlPlane(),
-                    [Node("cp1")],
-                    Now,
-                    null,
-                    new NodeReport
-                    {
-                        Time = Now,
-                        Node = Node("cp1"),
-                        ApiProblem = Webhook,
-                    }
-                )
-                .Problems
+            StatusReportBuilder.OfCluster(ReportedControlPlane(), [Node("cp1")], Now, null, AgentReport(Node("cp1"), Webhook)).Problems
         );
 
     [Theory]
@@ -233,36 +166,13 @@ public sealed class StatusReportBuilderTests
     [InlineData("No API server can be reached (127.0.0.1:6443: Connection refused).")]
     public void OfCluster_TheAgentJustLostTheApi_IsNoProblem(string told) =>
         Assert.Empty(
-            StatusReportBuilder
-                .OfCluster(
-                    ReportedControlPlane(),
-                    [Node("cp1")],
-                    Now,
-                    null,
-                    new NodeReport
-                    {
-                        Time = Now,
-                        Node = Node("cp1"),
-                        ApiProblem = told,
-                    }
-                )
-                .Problems
+            StatusReportBuilder.OfCluster(ReportedControlPlane(), [Node("cp1")], Now, null, AgentReport(Node("cp1"), told)).Problems
         );
 
     [Fact]
     public void OfCluster_AnAgentSpeaksForTheOperators_ItsWordIsNotOld()
     {
-        var cluster = ReportedControlPlane();
-        cluster.Status!.Conditions =
-        [
-            new Condition
-            {
-                Type = "Degraded",
-                Status = "True",
-                Reason = "OperatorSilent",
-                Message = "why",
-            },
-        ];
+        var cluster = ClusterWith(Condition("Degraded", "True", "why", reason: "OperatorSilent"));
         Assert.Equal(["silence", "degraded: why"], StatusReportBuilder.OfCluster(cluster, [Node("cp1")], Now, "silence").Problems);
     }
 
@@ -271,20 +181,25 @@ public sealed class StatusReportBuilderTests
     {
         var node = Node("cp1");
         node.Status!.Components = [new ComponentStatus { Name = "kube-controller-manager" }];
-        var problems = StatusReportBuilder
-            .OfNode(
-                new NodeReport
-                {
-                    Time = Now,
-                    Node = node,
-                    ApiProblem = Webhook,
-                },
-                "connection refused"
-            )
-            .Problems;
+        var problems = StatusReportBuilder.OfNode(AgentReport(node, Webhook), "connection refused").Problems;
         Assert.Equal($"cp1: its agent can't report to the API server: {Webhook}", problems[1]);
         Assert.Contains("kube-controller-manager on cp1 is not ready (it exits when", problems[2], StringComparison.Ordinal);
     }
+
+    private static ControlPlane ClusterWith(params Condition[] conditions)
+    {
+        var cluster = ReportedControlPlane();
+        cluster.Status!.Conditions = conditions;
+        return cluster;
+    }
+
+    private static NodeReport AgentReport(ControlPlaneNode node, string apiProblem) =>
+        new()
+        {
+            Time = Now,
+            Node = node,
+            ApiProblem = apiProblem,
+        };
 
     private static void ExpectProblem(string expected, ControlPlane cluster, ControlPlaneNode node)
     {

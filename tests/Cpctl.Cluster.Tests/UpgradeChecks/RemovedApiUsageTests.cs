@@ -27,9 +27,7 @@ public sealed class RemovedApiUsageTests
         Assert.Equal(
             isNamed ? [manager] : [],
             RemovedApiUsageFinder.WritersIn(
-                JsonNode
-                    .Parse($$"""{"metadata": {"managedFields": [{"manager": "{{manager}}", "apiVersion": "{{version}}"} ] } }""")!
-                    .AsObject(),
+                Parse($$"""{"metadata": {"managedFields": [{"manager": "{{manager}}", "apiVersion": "{{version}}"} ] } }"""),
                 "networking.k8s.io/v1beta1"
             )
         );
@@ -38,12 +36,12 @@ public sealed class RemovedApiUsageTests
     public void WritersIn_ObjectThatServersKeep_IsNobodysUse() =>
         Assert.Empty(
             RemovedApiUsageFinder.WritersIn(
-                JsonNode
-                    .Parse(
-                        """{"metadata": {"annotations": {"apf.kubernetes.io/autoupdate-spec": "true"}, "managedFields": [{"manager": "x", "apiVersion": "a/v1"}]}}"""
-                    )!
-                    .AsObject(),
+                Parse(
+                    """{"metadata": {"annotations": {"apf.kubernetes.io/autoupdate-spec": "true"}, "managedFields": [{"manager": "x", "apiVersion": "a/v1"}]}}"""
+                ),
                 "a/v1"
             )
         );
+
+    private static JsonObject Parse(string json) => JsonNode.Parse(json)!.AsObject();
 }
