@@ -51,10 +51,9 @@ public sealed class ArchivePrunerTests : IDisposable
     [Fact]
     public void Look_OldData_IsRemovedJournaledAndTold()
     {
-        foreach (var days in new[] { 60, 50, 2, 1 })
-            Put(days, ClusterId, 1);
+        PutTwoOldAndTwoRecent();
         var other = Put(70, "00000000000000bb", 1);
-        Sut().Prune(TestContext.Current.CancellationToken);
+        Prune();
 
         Assert.Equal([Name(70), Name(2), Name(1)], Left);
         Assert.True(File.Exists(Path.Combine(other, DataDirectoryOwner.FileName)));
@@ -72,7 +71,7 @@ public sealed class ArchivePrunerTests : IDisposable
         foreach (var days in new[] { 20, 15, 10, 2, 1 })
             Put(days, ClusterId, 1, bytes: 1000);
         _capacity = FileSystemSpace.ReserveForEtcd + Used - 1500;
-        Sut().Prune(TestContext.Current.CancellationToken);
+        Prune();
 
         Assert.Equal([Name(10), Name(2), Name(1)], Left);
     }
@@ -80,10 +79,9 @@ public sealed class ArchivePrunerTests : IDisposable
     [Fact]
     public void Look_PruneIsOff_NothingGoes()
     {
-        foreach (var days in new[] { 60, 50, 2, 1 })
-            Put(days, ClusterId, 1);
+        PutTwoOldAndTwoRecent();
         _controlPlane.Spec.Archives.Prune = false;
-        Sut().Prune(TestContext.Current.CancellationToken);
+        Prune();
 
         Assert.Equal(4, Left.Count());
     }
@@ -91,10 +89,9 @@ public sealed class ArchivePrunerTests : IDisposable
     [Fact]
     public void Look_ACommandIsAtWork_NothingGoes()
     {
-        foreach (var days in new[] { 60, 50, 2, 1 })
-            Put(days, ClusterId, 1);
+        PutTwoOldAndTwoRecent();
         using (NodeOperationLock.Take(_paths))
-            Sut().Prune(TestContext.Current.CancellationToken);
+            Prune();
 
         Assert.Equal(4, Left.Count());
     }
@@ -104,7 +101,7 @@ public sealed class ArchivePrunerTests : IDisposable
     {
         Directory.Move(Put(60, ClusterId, 1), Path.Combine(_paths.EtcdArchiveDirectory, Name(60) + ".removing"));
         Put(1, ClusterId, 1);
-        Sut().Prune(TestContext.Current.CancellationToken);
+        Prune();
 
         Assert.Equal([Name(1)], Left);
     }
@@ -141,36 +138,32 @@ public sealed class ArchivePrunerTests : IDisposable
     [MemberData(nameof(Obstacles))]
     public void Look_SomethingIsAmiss_NothingGoes(string obstacle)
     {
-        foreach (var days in new[] { 60, 50, 2, 1 })
-            Put(days, ClusterId, 1);
+        PutTwoOldAndTwoRecent();
         Changes[obstacle](this);
-        Sut().Prune(TestContext.Current.CancellationToken);
+        Prune();
 
         Assert.Equal(4, Left.Count());
         Assert.Empty(_progress);
     }
 
-    private ArchivePruner Sut() =>
-        new(_paths, () => _report, () => _controlPlane, _journal, _progress.Add, _meter, _time, NullLogger.Instance)
+    private void Prune() =>
+        new ArchivePruner(_paths, () => _report, () => _controlPlane, _journal, _progress.Add, _meter, _time, NullLogger.Instance)
         {
             SpaceOf = _ => new FileSystemSpace("8:1", _capacity - Used),
-        };
+        }.Prune(TestContext.Current.CancellationToken);
+
+    private void PutTwoOldAndTwoRecent()
+    {
+        foreach (var days in new[] { 60, 50, 2, 1 })
+            Put(days, ClusterId, 1);
+    }
 
     private string Put(int days, string cluster, long epoch, int bytes = 1)
     {
+        const string Peer = "https://10.0.0.1:2380";
         var path = Path.Combine(_paths.EtcdArchiveDirectory, Name(days));
         new DataDirectoryValidator(path).Stamp(
-            new MemberIdentity(
-                "cp1",
-                cluster,
-                "1",
-                epoch,
-                "cp1=https://10.0.0.1:2380",
-                "new",
-                "token",
-                "https://10.0.0.1:2380",
-                HasStarted: true
-            )
+            new MemberIdentity("cp1", cluster, "1", epoch, $"cp1={Peer}", "new", "token", Peer, HasStarted: true)
         );
         File.WriteAllBytes(Path.Combine(path, "db"), new byte[bytes]);
         return path;
@@ -217,21 +210,15 @@ public sealed class ArchivePrunerTests : IDisposable
             {
                 ClusterId = ClusterId,
                 Epoch = 1,
-                Members =
-                [
-                    new EtcdMemberStatus
-                    {
-                        Name = "cp1",
-                        Id = "1",
-                        Healthy = true,
-                    },
-                    new EtcdMemberStatus
-                    {
-                        Name = "cp2",
-                        Id = "2",
-                        Healthy = true,
-                    },
-                ],
+                Members = [HealthyMember("cp1", "1"), HealthyMember("cp2", "2")],
             },
+        };
+
+    private static EtcdMemberStatus HealthyMember(string name, string id) =>
+        new()
+        {
+            Name = name,
+            Id = id,
+            Healthy = true,
         };
 }

@@ -15,7 +15,7 @@ public sealed class SigningKeysFetcherTests : IDisposable
 {
     private readonly NodePaths _paths = new(TemporaryFolder.Create().FullName);
     private readonly FakeKubernetes _kubernetes = new();
-    private readonly SignerSet _own = SignerSet.Create(PkiSettings.From(TestSpecs.Spec(), TestSpecs.Node.Endpoint), TimeProvider.System);
+    private readonly SignerSet _own = NewSigners();
     private readonly SigningKeysFetcher _sut;
     private long? _published;
 
@@ -63,7 +63,7 @@ public sealed class SigningKeysFetcherTests : IDisposable
     [Fact]
     public async Task TakeUp_TheFileIsLostAndTheBoxIsOfAnotherAuthority_HasNone()
     {
-        var other = SignerSet.Create(PkiSettings.From(TestSpecs.Spec(), TestSpecs.Node.Endpoint), TimeProvider.System);
+        var other = NewSigners();
         File.WriteAllText(Path.Combine(Directory.CreateDirectory(_paths.PkiDirectory).FullName, "ca.crt"), other.Cluster.Bundle);
         await OfferAsync(_own);
 
@@ -89,7 +89,7 @@ public sealed class SigningKeysFetcherTests : IDisposable
     [Fact]
     public async Task TakeUp_TheSpareIsOfAnotherCluster_HasNone()
     {
-        SignerSet.Create(PkiSettings.From(TestSpecs.Spec(), TestSpecs.Node.Endpoint), TimeProvider.System).Save(_paths);
+        NewSigners().Save(_paths);
         File.Move(_paths.SignersFile, _paths.SpareSignersFile);
 
         Assert.Null(await _sut.SyncAsync(0, Cancellation));
@@ -127,7 +127,7 @@ public sealed class SigningKeysFetcherTests : IDisposable
     public async Task TakeUp_AnotherClustersSignersAreOffered_KeepsItsOwn()
     {
         _own.Save(_paths);
-        var other = SignerSet.Create(PkiSettings.From(TestSpecs.Spec(), TestSpecs.Node.Endpoint), TimeProvider.System);
+        var other = NewSigners();
         await OfferAsync(other.With(CaKind.Etcd, other.Etcd));
         _published = 1;
 
@@ -146,9 +146,7 @@ public sealed class SigningKeysFetcherTests : IDisposable
     public async Task TakeUp_SomebodyWithoutSignersPublishes_KeepsItsOwn()
     {
         _own.Save(_paths);
-        var json = JsonNode
-            .Parse(SignerSet.Create(PkiSettings.From(TestSpecs.Spec(), TestSpecs.Node.Endpoint), TimeProvider.System).ToJson())!
-            .AsObject();
+        var json = JsonNode.Parse(NewSigners().ToJson())!.AsObject();
         (json["clusterId"], json["generation"]) = (_own.ClusterId.ToString(), 1);
         await OfferAsync(SignerSet.FromJson(Encoding.UTF8.GetBytes(json.ToJsonString())));
         _published = 1;
@@ -172,6 +170,9 @@ public sealed class SigningKeysFetcherTests : IDisposable
         Assert.True((await _sut.SyncAsync(0, Cancellation))!.IsAuthenticated);
         Assert.True(SignerSet.TryLoad(_paths)!.IsAuthenticated);
     }
+
+    private static SignerSet NewSigners() =>
+        SignerSet.Create(PkiSettings.From(TestSpecs.Spec(), TestSpecs.Node.Endpoint), TimeProvider.System);
 
     private async Task OfferAsync(SignerSet signers)
     {

@@ -2,6 +2,7 @@ using System.Text.Json;
 using Cpctl.Agent.Certificates;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.NodeLocal;
+using Cpctl.NodeLocal.Tests;
 using Cpctl.Pki.Joining;
 using Cpctl.Pki.Signers;
 using Cpctl.TestSupport;
@@ -12,18 +13,15 @@ namespace Cpctl.Agent.Tests.Certificates;
 [Trait("Category", "Unit")]
 public sealed class WorkerCaProviderTests : IDisposable
 {
-    private readonly DirectoryInfo _root = TemporaryFolder.Create();
     private readonly FakeKubernetes _kubernetes = new();
-    private readonly NodePaths _paths;
+    private readonly NodePaths _paths = new(TemporaryFolder.Create().FullName);
     private readonly WorkerCaProvider _sut;
     private readonly CaKeyPair _old = Create();
     private readonly CaKeyPair _next = Create();
 
     public WorkerCaProviderTests()
     {
-        _paths = new NodePaths(_root.FullName);
-        Directory.CreateDirectory(_paths.PkiDirectory);
-        File.WriteAllText(Path.Combine(_paths.PkiDirectory, "ca.crt"), _old.CertificatePem);
+        TemporaryNode.Write(Path.Combine(_paths.PkiDirectory, "ca.crt"), _old.CertificatePem);
         _sut = new WorkerCaProvider(_kubernetes, _paths);
     }
 
@@ -60,7 +58,7 @@ public sealed class WorkerCaProviderTests : IDisposable
         await Assert.ThrowsAsync<KeysPendingException>(() => _sut.SyncAsync(wanted, Cancellation));
     }
 
-    public void Dispose() => _root.Delete(recursive: true);
+    public void Dispose() => Directory.Delete(_paths.Root, recursive: true);
 
     private static CaKeyPair Create() =>
         CaKeyPair.Create(CaKind.Cluster, KeyAlgorithm.EcdsaP256, TimeSpan.FromDays(1), TimeProvider.System);

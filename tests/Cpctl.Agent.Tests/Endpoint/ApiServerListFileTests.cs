@@ -11,15 +11,10 @@ public sealed class ApiServerListFileTests : IDisposable
     private static readonly Uri[] First = [new("https://10.0.0.1:6443")];
     private static readonly Uri[] Second = [new("https://10.0.0.2:6443")];
 
-    private readonly DirectoryInfo _root = TemporaryFolder.Create();
-    private readonly NodePaths _paths;
+    private readonly NodePaths _paths = new(TemporaryFolder.Create().FullName);
     private readonly ApiServerListFile _file;
 
-    public ApiServerListFileTests()
-    {
-        _paths = new NodePaths(_root.FullName);
-        _file = new ApiServerListFile(_paths);
-    }
+    public ApiServerListFileTests() => _file = new ApiServerListFile(_paths);
 
     [Fact]
     public void Read_WrittenAgain_FollowsIt()
@@ -67,5 +62,5 @@ public sealed class ApiServerListFileTests : IDisposable
         Assert.Equal([.. Second, .. First], _file.Read());
     }
 
-    public void Dispose() => _root.Delete(recursive: true);
+    public void Dispose() => Directory.Delete(_paths.Root, recursive: true);
 }

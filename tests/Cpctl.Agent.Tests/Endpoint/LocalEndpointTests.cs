@@ -5,6 +5,7 @@ using Cpctl.Agent.Endpoint;
 using Cpctl.KubeClient.Runtime;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
+using static Cpctl.Agent.Tests.LoopbackSockets;
 
 namespace Cpctl.Agent.Tests.Endpoint;
 
@@ -178,20 +179,13 @@ public sealed class LocalEndpointTests : IDisposable
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
         var failures = FailureTracker.Current = new FailureTracker(_time);
         var running = endpoint.RunAsync(stop.Token);
-        while (!failures.Lasting.Any(failure => failure.Error.Contains("can't be opened", StringComparison.Ordinal)))
-        {
-            Cancellation.ThrowIfCancellationRequested();
-            _time.Advance(LocalApiProxy.BetweenRounds);
-            await Task.Yield();
-        }
+        await _time.AdvanceUntilAsync(
+            () => failures.Lasting.Any(failure => failure.Error.Contains("can't be opened", StringComparison.Ordinal)),
+            LocalApiProxy.BetweenRounds
+        );
 
         other.Dispose();
-        while (!endpoint.IsOpen)
-        {
-            Cancellation.ThrowIfCancellationRequested();
-            _time.Advance(LocalApiProxy.BetweenRounds);
-            await Task.Yield();
-        }
+        await _time.AdvanceUntilAsync(() => endpoint.IsOpen, LocalApiProxy.BetweenRounds);
 
         await ConnectAsync(endpoint);
         Own(await _first.AcceptAsync(Cancellation));
@@ -237,26 +231,6 @@ public sealed class LocalEndpointTests : IDisposable
         Assert.Equal(Word, await ReadAsync(to, Word.Length));
     }
 
-    private static async Task<byte[]> ReadAsync(Stream stream, int count)
-    {
-        var read = new byte[count];
-        await stream.ReadExactlyAsync(read, Cancellation);
-        return read;
-    }
-
-    /// <summary>Reads one byte. Returns zero at the end of the stream, also after a reset.</summary>
-    private static async Task<int> ReadToEndAsync(Stream stream)
-    {
-        try
-        {
-            return await stream.ReadAsync(new byte[1], Cancellation);
-        }
-        catch (IOException)
-        {
-            return 0;
-        }
-    }
-
     private static bool HasLoopback(IPAddress address)
     {
         try
@@ -270,16 +244,6 @@ public sealed class LocalEndpointTests : IDisposable
             return false;
         }
     }
-
-    private static Socket Listen(int port = 0)
-    {
-        var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-        socket.Bind(new IPEndPoint(IPAddress.Loopback, port));
-        socket.Listen();
-        return socket;
-    }
-
-    private static Uri UrlOf(Socket socket) => new($"https://{socket.LocalEndPoint}");
 
     private T Own<T>(T owned)
         where T : IDisposable

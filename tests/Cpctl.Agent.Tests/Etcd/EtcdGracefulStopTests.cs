@@ -23,11 +23,7 @@ public sealed class EtcdGracefulStopTests
         int? killedAfter = null;
 
         var stopping = new EtcdGracefulStop(StopAsync, ReadAsync, time).StopAsync("etcd", TestContext.Current.CancellationToken);
-        while (!stopping.IsCompleted)
-        {
-            time.Advance(EtcdGracefulStop.Pause);
-            await Task.Yield();
-        }
+        await time.AdvanceUntilAsync(() => stopping.IsCompleted, EtcdGracefulStop.Pause);
 
         await stopping;
         Assert.Equal(killedAfterLooks, killedAfter);

@@ -12,25 +12,20 @@ public sealed class MemberStatesTests
     private const string PeerUrl = "https://10.0.0.1:2380";
 
     private static readonly MemberIdentity Own = new("cp1", "c", "a", 1, "", MemberIdentity.StateExisting, "token", PeerUrl);
+    private static readonly ObservedMember Other = Member(0xb, "cp2", "https://10.0.0.2:2380");
 
     [Fact]
-    public void Of_NoQuorum_IsUnknown() =>
-        Assert.Equal(EtcdMemberListState.Unknown, EtcdMemberListStateRule.Of(ClusterView.Unknown("nobody answers"), Own, PeerUrl, 1));
+    public void Of_NoQuorum_IsUnknown() => Assert.Equal(EtcdMemberListState.Unknown, OwnState(ClusterView.Unknown("nobody answers")));
 
     [Fact]
-    public void Of_ListedWithAVote_IsVoter() =>
-        Assert.Equal(EtcdMemberListState.Voter, EtcdMemberListStateRule.Of(View(Member(0xa, "cp1")), Own, PeerUrl, 1));
+    public void Of_ListedWithAVote_IsVoter() => Assert.Equal(EtcdMemberListState.Voter, OwnState(View(Member(0xa, "cp1"))));
 
     [Fact]
     public void Of_ListedWithoutAVote_IsLearner() =>
-        Assert.Equal(EtcdMemberListState.Learner, EtcdMemberListStateRule.Of(View(Member(0xa, "", isLearner: true)), Own, PeerUrl, 1));
+        Assert.Equal(EtcdMemberListState.Learner, OwnState(View(Member(0xa, "", isLearner: true))));
 
     [Fact]
-    public void Of_NotListed_IsNotListed() =>
-        Assert.Equal(
-            EtcdMemberListState.NotListed,
-            EtcdMemberListStateRule.Of(View(Member(0xb, "cp2", "https://10.0.0.2:2380")), Own, PeerUrl, 1)
-        );
+    public void Of_NotListed_IsNotListed() => Assert.Equal(EtcdMemberListState.NotListed, OwnState(View(Other)));
 
     [Fact]
     public void Of_PeerUrlListedForANewMember_IsInvited() =>
@@ -42,17 +37,11 @@ public sealed class MemberStatesTests
 
     [Fact]
     public void Of_OtherClusterInTheSameEpoch_IsUnknown() =>
-        Assert.Equal(
-            EtcdMemberListState.Unknown,
-            EtcdMemberListStateRule.Of(View(Member(0xa, "cp1")) with { ClusterId = 0xd }, Own, PeerUrl, 1)
-        );
+        Assert.Equal(EtcdMemberListState.Unknown, OwnState(View(Member(0xa, "cp1")) with { ClusterId = 0xd }));
 
     [Fact]
     public void Of_OtherClusterInALaterEpoch_IsNotListed() =>
-        Assert.Equal(
-            EtcdMemberListState.NotListed,
-            EtcdMemberListStateRule.Of(View(Member(0xb, "cp2", "https://10.0.0.2:2380")) with { ClusterId = 0xd }, Own, PeerUrl, epoch: 2)
-        );
+        Assert.Equal(EtcdMemberListState.NotListed, OwnState(View(Other) with { ClusterId = 0xd }, epoch: 2));
 
     [Theory]
     [InlineData("a", "c", true)]
@@ -74,6 +63,8 @@ public sealed class MemberStatesTests
     [Fact]
     public void Remembers_NoStamp_Nothing() =>
         Assert.False(EtcdMemberListStateRule.Remembers(ClusterView.Unknown("all down"), stamp: null));
+
+    private static EtcdMemberListState OwnState(ClusterView view, int epoch = 1) => EtcdMemberListStateRule.Of(view, Own, PeerUrl, epoch);
 
     private static ClusterView View(params ObservedMember[] members) =>
         new()

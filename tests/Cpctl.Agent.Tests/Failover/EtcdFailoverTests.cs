@@ -1,6 +1,7 @@
 using Cpctl.Agent.Failover;
 using Cpctl.Agent.Nftables;
 using Cpctl.Agent.Tests.Nftables;
+using Cpctl.NodeLocal.Tests;
 using Cpctl.TestSupport;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
@@ -27,11 +28,7 @@ public sealed class EtcdFailoverTests
             await first.OpenAsync(["https://10.0.0.2:2379"], Cancellation);
             await first.OpenAsync(["https://10.0.0.2:2379"], Cancellation);
             Assert.Equal(EtcdFailoverState.Open, await first.StateAsync(Cancellation));
-            Assert.Contains(
-                "expires",
-                await new NftCli(nft, TimeProvider.System).ListAsync(EtcdFailoverNftScript.Table, Cancellation),
-                StringComparison.Ordinal
-            );
+            Assert.Contains("expires", await RulesAsync(network), StringComparison.Ordinal);
         }
 
         // Its agent is no more; the next one finds what is left and takes it away.
@@ -40,7 +37,7 @@ public sealed class EtcdFailoverTests
         await second.CloseAsync(Cancellation);
         await second.CloseAsync(Cancellation);
         Assert.Equal(EtcdFailoverState.Closed, await second.StateAsync(Cancellation));
-        Assert.Null(await new NftCli(nft, TimeProvider.System).ListAsync(EtcdFailoverNftScript.Table, Cancellation));
+        Assert.Null(await RulesAsync(network));
     }
 
     [Fact]
@@ -49,26 +46,21 @@ public sealed class EtcdFailoverTests
         using var node = new CertifiedNode();
         using var network = NetworkNamespace.Create();
         IReadOnlyList<string> nft = [.. network.Enter, "nft"];
-        var kernel = new NftCli(nft, TimeProvider.System);
         using var failover = new EtcdFailover(node.Paths, nft, TimeProvider.System, NullLogger.Instance);
-        await File.WriteAllTextAsync(Created(node.Paths.BootstrapEtcdEndpointFile), "https://10.0.0.1:12379\n", Cancellation);
+        TemporaryNode.Write(node.Paths.BootstrapEtcdEndpointFile, "https://10.0.0.1:12379\n");
         Assert.Equal(EtcdFailoverState.Closed, await failover.StateAsync(Cancellation));
 
-        await kernel.ApplyAsync(EtcdFailoverNftScript.OpenTemporary, Cancellation);
+        await network.Nft.ApplyAsync(EtcdFailoverNftScript.OpenTemporary, Cancellation);
         Assert.Equal(EtcdFailoverState.Temporary, await failover.StateAsync(Cancellation));
 
         await failover.CloseAsync(Cancellation);
         Assert.Equal(EtcdFailoverState.Closed, await failover.StateAsync(Cancellation));
-        Assert.Contains(
-            "reject with tcp reset",
-            await kernel.ListAsync(EtcdFailoverNftScript.Table, Cancellation),
-            StringComparison.Ordinal
-        );
+        Assert.Contains("reject with tcp reset", await RulesAsync(network), StringComparison.Ordinal);
 
         File.Delete(node.Paths.BootstrapEtcdEndpointFile);
         Assert.Equal(EtcdFailoverState.Left, await failover.StateAsync(Cancellation));
         await failover.CloseAsync(Cancellation);
-        Assert.Null(await kernel.ListAsync(EtcdFailoverNftScript.Table, Cancellation));
+        Assert.Null(await RulesAsync(network));
     }
 
     /// <summary>Put back behind the close, the rule would lead the API server to a relay that has ended.</summary>
@@ -116,9 +108,5 @@ public sealed class EtcdFailoverTests
         await Assert.ThrowsAsync<NftablesException>(() => failover.OpenAsync(["https://10.0.0.2:2379"], Cancellation));
     }
 
-    private static string Created(string file)
-    {
-        Directory.CreateDirectory(Path.GetDirectoryName(file)!);
-        return file;
-    }
+    private static Task<string?> RulesAsync(NetworkNamespace network) => network.Nft.ListAsync(EtcdFailoverNftScript.Table, Cancellation);
 }

@@ -5,6 +5,7 @@ using Cpctl.Agent.Failover;
 using Cpctl.Etcd.Client;
 using Cpctl.TestSupport;
 using Microsoft.Extensions.Time.Testing;
+using static Cpctl.Agent.Tests.LoopbackSockets;
 
 namespace Cpctl.Agent.Tests.Failover;
 
@@ -94,13 +95,9 @@ public sealed class EtcdRelayTests : IDisposable
         await member.WriteAsync(Answer, Cancellation);
         Assert.Equal(Answer, await ReadAsync(client, Answer.Length));
         await Assert.ThrowsAnyAsync<SocketException>(() => ConnectAsync(_relay, _node.ApiServer));
-        while (!returning.IsCompleted)
-        {
-            _time.Advance(EtcdRelay.Drain);
-            await Task.Yield();
-        }
+        await _time.AdvanceUntilAsync(() => returning.IsCompleted, EtcdRelay.Drain);
 
-        Assert.Equal(0, await ReadSomeAsync(client));
+        Assert.Equal(0, await ReadToEndAsync(client));
     }
 
     [Fact]
@@ -151,16 +148,6 @@ public sealed class EtcdRelayTests : IDisposable
             .. Enumerable.Range(0, payload).Select(number => (byte)number),
         ];
 
-    private static Socket Listen()
-    {
-        var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-        socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
-        socket.Listen();
-        return socket;
-    }
-
-    private static Uri UrlOf(Socket listener) => new($"https://127.0.0.1:{((IPEndPoint)listener.LocalEndPoint!).Port}");
-
     private async Task<(Stream Client, Stream Member)> ConnectAsync(EtcdRelay relay, Socket member)
     {
         var accepting = AcceptAsync(member);
@@ -188,25 +175,5 @@ public sealed class EtcdRelayTests : IDisposable
         options.ApplicationProtocols = [SslApplicationProtocol.Http2];
         await stream.AuthenticateAsClientAsync(options, Cancellation);
         return stream;
-    }
-
-    private static async Task<byte[]> ReadAsync(Stream stream, int count)
-    {
-        var buffer = new byte[count];
-        await stream.ReadExactlyAsync(buffer, Cancellation);
-        return buffer;
-    }
-
-    /// <summary>Reads one byte. Returns zero at the end of the stream, also after a reset.</summary>
-    private static async Task<int> ReadSomeAsync(Stream stream)
-    {
-        try
-        {
-            return await stream.ReadAsync(new byte[1], Cancellation);
-        }
-        catch (IOException)
-        {
-            return 0;
-        }
     }
 }

@@ -19,6 +19,7 @@ public sealed class LocalApiTests : IAsyncDisposable
     private readonly NodePaths _paths;
     private readonly AgentStatusView _view = new(TimeProvider.System);
     private readonly Task _serving;
+    private readonly AgentSocketClient _client;
     private int _leaves;
     private string? _refusal;
     private bool? _wasDryRun;
@@ -43,15 +44,17 @@ public sealed class LocalApiTests : IAsyncDisposable
             NullLogger.Instance
         );
         _serving = server.RunAsync(port: 0, _stop.Token);
+        _client = new AgentSocketClient(_paths);
     }
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task StatusAsync_AgentHasLooked_GivesTheReport()
     {
         _view.Update(Report());
-        using var client = new AgentSocketClient(_paths);
 
-        var report = await client.StatusAsync(TestContext.Current.CancellationToken);
+        var report = await _client.StatusAsync(Cancellation);
 
         Assert.Equal("cp1", report.Node.Metadata.Name);
         Assert.Equal(7, report.Node.Status!.CurrentRevision);
@@ -65,9 +68,7 @@ public sealed class LocalApiTests : IAsyncDisposable
     [InlineData(true)]
     public async Task UndoAsync_AgentAgrees_KnowsWhetherItIsADryRun(bool dryRun)
     {
-        using var client = new AgentSocketClient(_paths);
-
-        await client.UndoAsync(dryRun, TestContext.Current.CancellationToken);
+        await _client.UndoAsync(dryRun, Cancellation);
 
         Assert.Equal(dryRun, _wasDryRun);
     }
@@ -76,9 +77,8 @@ public sealed class LocalApiTests : IAsyncDisposable
     public async Task UndoAsync_AgentRefuses_SaysWhy()
     {
         _refusal = "revision 1 has another version of etcd";
-        using var client = new AgentSocketClient(_paths);
 
-        var error = await Assert.ThrowsAsync<CpctlException>(() => client.UndoAsync(dryRun: false, TestContext.Current.CancellationToken));
+        var error = await Assert.ThrowsAsync<CpctlException>(() => _client.UndoAsync(dryRun: false, Cancellation));
 
         Assert.Equal(_refusal, error.Why);
     }
@@ -86,9 +86,7 @@ public sealed class LocalApiTests : IAsyncDisposable
     [Fact]
     public async Task StatusAsync_AgentHasNotLookedYet_SaysSo()
     {
-        using var client = new AgentSocketClient(_paths);
-
-        var error = await Assert.ThrowsAsync<CpctlException>(() => client.StatusAsync(TestContext.Current.CancellationToken));
+        var error = await Assert.ThrowsAsync<CpctlException>(() => _client.StatusAsync(Cancellation));
 
         Assert.Equal(ExitCode.Failed, error.Code);
         Assert.Contains("just started", error.Why, StringComparison.Ordinal);
@@ -99,7 +97,7 @@ public sealed class LocalApiTests : IAsyncDisposable
     {
         using var client = new AgentSocketClient(new NodePaths(Path.Combine(_root.FullName, "elsewhere")));
 
-        var error = await Assert.ThrowsAsync<CpctlException>(() => client.StatusAsync(TestContext.Current.CancellationToken));
+        var error = await Assert.ThrowsAsync<CpctlException>(() => client.StatusAsync(Cancellation));
 
         Assert.Equal(ExitCode.Unreachable, error.Code);
     }
@@ -107,9 +105,7 @@ public sealed class LocalApiTests : IAsyncDisposable
     [Fact]
     public async Task LeaveAsync_TellsTheAgent()
     {
-        using var client = new AgentSocketClient(_paths);
-
-        await client.LeaveAsync(TestContext.Current.CancellationToken);
+        await _client.LeaveAsync(Cancellation);
 
         Assert.Equal(1, _leaves);
     }
@@ -135,7 +131,7 @@ public sealed class LocalApiTests : IAsyncDisposable
         };
         using var client = new AgentSocketClient(_paths, TimeSpan.FromMilliseconds(200));
 
-        await client.ShutDownAsync(TimeProvider.System, TestContext.Current.CancellationToken);
+        await client.ShutDownAsync(TimeProvider.System, Cancellation);
 
         Assert.Same(done, _view.Report);
     }
@@ -145,9 +141,7 @@ public sealed class LocalApiTests : IAsyncDisposable
     {
         using var client = new AgentSocketClient(new NodePaths(Path.Combine(_root.FullName, "elsewhere")));
 
-        var error = await Assert.ThrowsAsync<CpctlException>(() =>
-            client.ShutDownAsync(TimeProvider.System, TestContext.Current.CancellationToken)
-        );
+        var error = await Assert.ThrowsAsync<CpctlException>(() => client.ShutDownAsync(TimeProvider.System, Cancellation));
 
         Assert.Equal(ExitCode.Unreachable, error.Code);
     }
@@ -166,17 +160,18 @@ public sealed class LocalApiTests : IAsyncDisposable
     public async Task Request_OfAnyShape_IsAnswered(string request, string answer)
     {
         using var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
-        await socket.ConnectAsync(new UnixDomainSocketEndPoint(_paths.AgentSocket), TestContext.Current.CancellationToken);
-        await socket.SendAsync(Encoding.ASCII.GetBytes(request), TestContext.Current.CancellationToken);
+        await socket.ConnectAsync(new UnixDomainSocketEndPoint(_paths.AgentSocket), Cancellation);
+        await socket.SendAsync(Encoding.ASCII.GetBytes(request), Cancellation);
         using var reader = new StreamReader(new NetworkStream(socket));
 
-        var line = await reader.ReadLineAsync(TestContext.Current.CancellationToken);
+        var line = await reader.ReadLineAsync(Cancellation);
 
         Assert.StartsWith(answer, line, StringComparison.Ordinal);
     }
 
     public async ValueTask DisposeAsync()
     {
+        _client.Dispose();
         await _stop.CancelAsync();
         await _serving.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _stop.Dispose();

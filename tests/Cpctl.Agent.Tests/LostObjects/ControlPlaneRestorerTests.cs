@@ -28,9 +28,7 @@ public sealed class ControlPlaneRestorerTests : IDisposable
     public async Task Ensure_ItWentWithItsDefinition_IsMadeAgainAsItWas()
     {
         Define(Made.AddMinutes(-1));
-        Put("v1.20.2");
-        await EnsureAsync();
-        await DeleteAsync();
+        await CopyAndLoseAsync();
         await EnsureAsync();
         Assert.Null(await FindAsync());
 
@@ -49,9 +47,7 @@ public sealed class ControlPlaneRestorerTests : IDisposable
     public async Task Ensure_ItIsNotThisNodesToMake_StaysAway(string how)
     {
         Define(Made.AddMinutes(-1));
-        Put("v1.20.2");
-        await EnsureAsync();
-        await DeleteAsync();
+        await CopyAndLoseAsync();
         if (how != "alone")
             Define(_time.GetUtcNow(), isDeleted: how == "being deleted");
         if (how == "long ago")
@@ -69,15 +65,10 @@ public sealed class ControlPlaneRestorerTests : IDisposable
     [InlineData("u2/3", false)]
     public async Task Ensure_CopyIsOld_IsUsedIfTheOperatorSawNoLaterSpec(string seen, bool isUsed)
     {
-        Put("v1.20.2");
-        await EnsureAsync();
-        await DeleteAsync();
+        await CopyAndLoseAsync();
         _time.Advance(TimeSpan.FromHours(1));
         Define(_time.GetUtcNow());
-        _api.Put(
-            "configmaps",
-            ObjectManifestBuilder.OfConfigMap("status-copy", "cpctl-system", new() { ["formatVersion"] = "1", ["spec"] = seen })
-        );
+        PutStatusCopy("1", "spec", seen);
 
         await EnsureAsync();
 
@@ -94,10 +85,7 @@ public sealed class ControlPlaneRestorerTests : IDisposable
         var saved = JsonRecordReader.Load(ReleaseFixture.PathOf("", "control-plane-copy-v1beta1.json"), ApiJson.Default.ControlPlane);
         new ControlPlaneDiskCopy(_node.Paths, _time).Keep(saved!);
         Define(_time.GetUtcNow());
-        _api.Put(
-            "configmaps",
-            ObjectManifestBuilder.OfConfigMap("status-copy", "cpctl-system", new() { ["formatVersion"] = format, ["status.json"] = status })
-        );
+        PutStatusCopy(format, "status.json", status);
 
         await EnsureAsync();
 
@@ -108,9 +96,7 @@ public sealed class ControlPlaneRestorerTests : IDisposable
     public async Task Ensure_SomebodyMadeItAnewMeanwhile_StaysHis()
     {
         Define(Made.AddMinutes(-1));
-        Put("v1.20.2");
-        await EnsureAsync();
-        await DeleteAsync();
+        await CopyAndLoseAsync();
         Define(_time.GetUtcNow());
 
         // Between this node's look and its write.
@@ -128,6 +114,20 @@ public sealed class ControlPlaneRestorerTests : IDisposable
 
         Assert.Equal("v1.21.0", (await FindAsync())!.Spec.Version);
     }
+
+    /// <summary>The node sees the ControlPlane and keeps a copy; then somebody deletes the object.</summary>
+    private async Task CopyAndLoseAsync()
+    {
+        Put("v1.20.2");
+        await EnsureAsync();
+        await DeleteAsync();
+    }
+
+    private void PutStatusCopy(string format, string key, string value) =>
+        _api.Put(
+            "configmaps",
+            ObjectManifestBuilder.OfConfigMap("status-copy", "cpctl-system", new() { ["formatVersion"] = format, [key] = value })
+        );
 
     private void Put(string version) =>
         _api.Put(

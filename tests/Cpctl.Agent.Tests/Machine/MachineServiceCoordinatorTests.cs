@@ -47,6 +47,9 @@ public sealed class MachineServiceCoordinatorTests : IDisposable
 
     private ControlPlaneNodeSpec Spec => _api.Node!.Spec;
 
+    private MachineServiceRequest? Request =>
+        MachineJson.Load(_machine.Paths.MachineRequestFile, MachineJson.Default.MachineServiceRequest);
+
     private bool HasProofPod => File.Exists(_machine.Paths.Manifest(MachineHealthCheck.PodName));
 
     public void Dispose()
@@ -151,7 +154,7 @@ public sealed class MachineServiceCoordinatorTests : IDisposable
         await ApproveRebootWithoutServiceAsync();
 
         _machine.Time.Advance(MachineServiceRequest.ApprovalLifetime);
-        await _machine.AskAsync(MachineJson.Load(_machine.Paths.MachineRequestFile, MachineJson.Default.MachineServiceRequest)!);
+        await _machine.AskAsync(Request!);
 
         Assert.Equal(0, _machine.Reboots);
     }
@@ -223,13 +226,8 @@ public sealed class MachineServiceCoordinatorTests : IDisposable
             Observe();
             await _keeper.TurnAsync(_key, TestContext.Current.CancellationToken);
             _machine.Time.Advance(TimeSpan.FromSeconds(5));
-            if (
-                !_serviceRuns
-                || MachineJson.Load(_machine.Paths.MachineRequestFile, MachineJson.Default.MachineServiceRequest) is not { } request
-            )
-            {
+            if (!_serviceRuns || Request is not { } request)
                 continue;
-            }
 
             var reboots = _machine.Reboots;
             await _machine.AskAsync(request);

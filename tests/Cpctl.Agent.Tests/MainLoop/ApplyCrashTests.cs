@@ -8,14 +8,8 @@ namespace Cpctl.Agent.Tests.MainLoop;
 [Trait("Category", "Unit")]
 public sealed class ApplyCrashTests
 {
-    private static readonly Revision EverythingChanged = Simulation.Next(
-        Simulation.First,
-        spec => spec with { Version = "v1.21.0", Etcd = spec.Etcd with { SnapshotCount = 5000 } },
-        "registry.example/cpctl:0.2.0"
-    );
-
     private static readonly Revision ApiServerChanged = Simulation.Next(
-        EverythingChanged,
+        Simulation.EverythingChanged,
         spec => spec with { Version = "v1.21.1", Etcd = spec.Etcd with { SnapshotCount = 5000 } },
         "registry.example/cpctl:0.2.0"
     );
@@ -25,72 +19,51 @@ public sealed class ApplyCrashTests
 
     [Fact]
     public Task FirstRevision_KilledAnywhere_Converges() =>
-        Kills
-            .Seeded()
-            .SampleAsync(
-                async kills =>
-                {
-                    using var node = new Simulation().AfterBootstrap();
-                    await RunAsync(node, kills);
-                    node.Node.Etcd.BootstrapMember = false;
-                    await node.ConvergeAsync();
-                    Assert.Equal(1, node.State.LastGood);
-                    Assert.False(Directory.Exists(node.Paths.BootstrapEtcdDataDirectory));
-                    Assert.Empty(node.Node.Violations);
-                },
-                iter: 20
-            );
+        ForAnyKillsAsync(async kills =>
+        {
+            using var node = new Simulation().AfterBootstrap();
+            await RunAsync(node, kills);
+            node.Node.Etcd.BootstrapMember = false;
+            await node.ConvergeAsync();
+            Assert.Equal(1, node.State.LastGood);
+            Assert.False(Directory.Exists(node.Paths.BootstrapEtcdDataDirectory));
+            Assert.Empty(node.Node.Violations);
+        });
 
     [Fact]
     public Task Join_KilledAnywhere_Converges() =>
-        Kills
-            .Seeded()
-            .SampleAsync(
-                async kills =>
-                {
-                    using var node = new Simulation().AfterJoin();
-                    await RunAsync(node, kills);
-                    Assert.Equal(1, node.State.LastGood);
-                    Assert.Empty(node.Node.Violations);
-                },
-                iter: 20
-            );
+        ForAnyKillsAsync(async kills =>
+        {
+            using var node = new Simulation().AfterJoin();
+            await RunAsync(node, kills);
+            Assert.Equal(1, node.State.LastGood);
+            Assert.Empty(node.Node.Violations);
+        });
 
     [Fact]
     public Task NewRevision_KilledAnywhere_Converges() =>
-        Kills
-            .Seeded()
-            .SampleAsync(
-                async kills =>
-                {
-                    using var node = await new Simulation().AfterFirstRevisionAsync();
-                    node.Offer(EverythingChanged);
-                    await RunAsync(node, kills);
-                    Assert.Equal(2, node.State.LastGood);
-                    Assert.Equal(6, node.Node.Alive.Count());
-                    Assert.Empty(node.Node.Violations);
-                },
-                iter: 20
-            );
+        ForAnyKillsAsync(async kills =>
+        {
+            using var node = await new Simulation().AfterFirstRevisionAsync();
+            node.Offer(Simulation.EverythingChanged);
+            await RunAsync(node, kills);
+            AssertRunsUnharmed(node, revision: 2);
+        });
 
     [Fact]
     public Task NewRevision_SupersededOnTheWay_Converges() =>
-        Kills
-            .Seeded()
-            .SampleAsync(
-                async kills =>
-                {
-                    using var node = await new Simulation().AfterFirstRevisionAsync();
-                    node.Offer(EverythingChanged);
-                    await InterruptAsync(node, kills);
-                    node.Offer(ApiServerChanged);
-                    await RunAsync(node, kills);
-                    Assert.Equal(3, node.State.LastGood);
-                    Assert.Equal(6, node.Node.Alive.Count());
-                    Assert.Empty(node.Node.Violations);
-                },
-                iter: 10
-            );
+        ForAnyKillsAsync(
+            async kills =>
+            {
+                using var node = await new Simulation().AfterFirstRevisionAsync();
+                node.Offer(Simulation.EverythingChanged);
+                await InterruptAsync(node, kills);
+                node.Offer(ApiServerChanged);
+                await RunAsync(node, kills);
+                AssertRunsUnharmed(node, revision: 3);
+            },
+            iterations: 10
+        );
 
     [Fact]
     public Task NewRevision_NodeRebootsAnywhere_Converges() =>
@@ -101,17 +74,15 @@ public sealed class ApplyCrashTests
                 async reboots =>
                 {
                     using var node = await new Simulation().AfterFirstRevisionAsync();
-                    node.Offer(EverythingChanged);
+                    node.Offer(Simulation.EverythingChanged);
                     foreach (var turns in reboots)
                     {
-                        await TurnAsync(node, turns);
+                        await node.TurnsAsync(turns);
                         node.Reboot();
                     }
 
                     await node.ConvergeAsync();
-                    Assert.Equal(2, node.State.LastGood);
-                    Assert.Equal(6, node.Node.Alive.Count());
-                    Assert.Empty(node.Node.Violations);
+                    AssertRunsUnharmed(node, revision: 2);
                 },
                 iter: 10
             );
@@ -126,16 +97,24 @@ public sealed class ApplyCrashTests
                 {
                     using var node = await new Simulation().AfterFirstRevisionAsync();
                     (broken == "etcd-r2" ? node.Node.Crashing : node.Node.Broken).Add(broken);
-                    node.Offer(EverythingChanged);
+                    node.Offer(Simulation.EverythingChanged);
                     await InterruptAsync(node, kills);
                     await node.UntilAsync(() => node.State.Failed == 2, limit: 6000);
                     await node.ConvergeAsync();
-                    Assert.Equal(1, node.State.LastGood);
-                    Assert.Equal(6, node.Node.Alive.Count());
-                    Assert.Empty(node.Node.Violations);
+                    AssertRunsUnharmed(node, revision: 1);
                 },
                 iter: 10
             );
+
+    private static Task ForAnyKillsAsync(Func<(int Turns, int Readings)[], Task> check, int iterations = 20) =>
+        Kills.Seeded().SampleAsync(check, iter: iterations);
+
+    private static void AssertRunsUnharmed(Simulation node, long revision)
+    {
+        Assert.Equal(revision, node.State.LastGood);
+        Assert.Equal(6, node.Node.Alive.Count());
+        Assert.Empty(node.Node.Violations);
+    }
 
     private static async Task RunAsync(Simulation node, (int Turns, int Readings)[] kills)
     {
@@ -147,14 +126,8 @@ public sealed class ApplyCrashTests
     {
         foreach (var (turns, readings) in kills)
         {
-            await TurnAsync(node, turns);
+            await node.TurnsAsync(turns);
             node.KillAfter(readings);
         }
-    }
-
-    private static async Task TurnAsync(Simulation node, int turns)
-    {
-        for (var i = 0; i < turns; i++)
-            await node.TurnAsync();
     }
 }

@@ -2,6 +2,7 @@ using Cpctl.Agent.Planning;
 using Cpctl.Agent.Slots;
 using Cpctl.Agent.Tests.Simulated;
 using Cpctl.Api.Contract.Status;
+using Cpctl.NodeLocal.Tests;
 using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Agent.Tests.MainLoop;
@@ -10,24 +11,11 @@ namespace Cpctl.Agent.Tests.MainLoop;
 [Trait("Category", "Unit")]
 public sealed class ApplySimulationTests : IDisposable
 {
-    private static readonly Revision ApiServerChanged = Simulation.Next(Simulation.First, spec =>
-        spec with
-        {
-            ApiServer = spec.ApiServer with { EventTTL = "2h" },
-        }
-    );
-
     private static readonly Revision SchedulerChanged = Simulation.Next(Simulation.First, spec =>
         spec with
         {
             Scheduler = spec.Scheduler with { ExtraArgs = new Dictionary<string, string> { ["v"] = "4" } },
         }
-    );
-
-    private static readonly Revision EverythingChanged = Simulation.Next(
-        Simulation.First,
-        spec => spec with { Version = "v1.21.0", Etcd = spec.Etcd with { SnapshotCount = 5000 } },
-        "registry.example/cpctl:0.2.0"
     );
 
     private readonly Simulation _node = new();
@@ -51,7 +39,7 @@ public sealed class ApplySimulationTests : IDisposable
     public async Task NewRevision_ApiServerChanged_ComesUpBesideTheOldOne()
     {
         await _node.AfterFirstRevisionAsync();
-        _node.Offer(ApiServerChanged);
+        _node.Offer(Simulation.ApiServerChanged);
 
         await _node.ConvergeAsync();
 
@@ -67,7 +55,7 @@ public sealed class ApplySimulationTests : IDisposable
         await _node.AfterFirstRevisionAsync();
         _node.Node.Etcd.IsLeader = true;
         var from = _node.Steps.Count;
-        _node.Offer(EverythingChanged);
+        _node.Offer(Simulation.EverythingChanged);
 
         await _node.ConvergeAsync();
 
@@ -105,10 +93,9 @@ public sealed class ApplySimulationTests : IDisposable
     {
         await _node.AfterFirstRevisionAsync();
         _node.Node.Etcd.GateIsShut = true;
-        _node.Offer(EverythingChanged);
+        _node.Offer(Simulation.EverythingChanged);
 
-        for (var i = 0; i < 500; i++)
-            await _node.TurnAsync();
+        await _node.TurnsAsync(500);
 
         Assert.Null(_node.State.Failed);
         Assert.Equal("etcd-r1", _node.Node.Etcd.Owner);
@@ -127,7 +114,7 @@ public sealed class ApplySimulationTests : IDisposable
     public async Task NewRevision_ComponentNeverGetsHealthy_FallsBackAndSaysWhy(string pod)
     {
         await _node.AfterFirstRevisionAsync();
-        _node.Offer(EverythingChanged);
+        _node.Offer(Simulation.EverythingChanged);
         await _node.UntilAsync(() => File.Exists(_node.Paths.Revision(2) + "/staged.json"));
         (pod == "etcd-r2" ? _node.Node.Crashing : _node.Node.Broken).Add(pod);
 
@@ -151,14 +138,11 @@ public sealed class ApplySimulationTests : IDisposable
     {
         await _node.AfterFirstRevisionAsync();
         _node.Node.Crashing.Add("kube-apiserver-r2");
-        var log = _node.Paths.At("var/log/pods/kube-apiserver-r2.log");
-        Directory.CreateDirectory(Path.GetDirectoryName(log)!);
-        await File.WriteAllTextAsync(
-            log,
-            "2026-01-01T00:00:00Z stderr F unknown flag: --nonsense\n",
-            TestContext.Current.CancellationToken
+        TemporaryNode.Write(
+            _node.Paths.At("var/log/pods/kube-apiserver-r2.log"),
+            "2026-01-01T00:00:00Z stderr F unknown flag: --nonsense\n"
         );
-        _node.Offer(ApiServerChanged);
+        _node.Offer(Simulation.ApiServerChanged);
 
         await _node.UntilAsync(() => _node.State.Failed == 2);
 
@@ -185,7 +169,7 @@ public sealed class ApplySimulationTests : IDisposable
         await FailAsync();
         _node.Node.Broken.Clear();
         Assert.Equal(2, _node.Report!.Node.Status!.FailedRevision);
-        _node.Offer(ApiServerChanged, retry: 1);
+        _node.Offer(Simulation.ApiServerChanged, retry: 1);
 
         // While it is tried again it has not failed: the operator must not take the old failure for a new one.
         await _node.TurnAsync();
@@ -201,13 +185,11 @@ public sealed class ApplySimulationTests : IDisposable
     {
         await _node.AfterFirstRevisionAsync();
         _node.Node.Crashing.Add("kube-apiserver-r2");
-        _node.Offer(ApiServerChanged);
-        await _node.UntilAsync(() => _node.State.Failed == 2);
-        await _node.ConvergeAsync();
+        _node.Offer(Simulation.ApiServerChanged);
+        await _node.UntilFallenBackAsync(from: 2);
         _node.Node.Crashing.Clear();
 
-        _node.Offer(ApiServerChanged, retry: 1);
-        await _node.ConvergeAsync();
+        await _node.RollOutAsync(Simulation.ApiServerChanged, retry: 1);
 
         Assert.Equal(2, _node.State.LastGood);
         Assert.Equal(0, _node.Node.Pods.Single(pod => pod.Name == "kube-apiserver-r2").Attempt);
@@ -218,7 +200,9 @@ public sealed class ApplySimulationTests : IDisposable
     public async Task FailedRevision_AnotherTargetComes_IsLeftBehind()
     {
         await FailAsync();
-        _node.Offer(Simulation.Next(ApiServerChanged, spec => spec with { ApiServer = spec.ApiServer with { EventTTL = "3h" } }));
+        _node.Offer(
+            Simulation.Next(Simulation.ApiServerChanged, spec => spec with { ApiServer = spec.ApiServer with { EventTTL = "3h" } })
+        );
 
         await _node.ConvergeAsync();
 
@@ -232,8 +216,7 @@ public sealed class ApplySimulationTests : IDisposable
     {
         _node.AfterJoin();
         _node.Node.Broken.Add("kube-apiserver-r1");
-        for (var i = 0; i < 500; i++)
-            await _node.TurnAsync();
+        await _node.TurnsAsync(500);
 
         Assert.Null(_node.State.Failed);
         _node.Node.Broken.Clear();
@@ -297,8 +280,7 @@ public sealed class ApplySimulationTests : IDisposable
         await _node.AfterFirstRevisionAsync();
         _node.Node.Etcd.IsForeignData = true;
         _node.Node.Etcd.HasQuorum = false;
-        for (var i = 0; i < 200; i++)
-            await _node.TurnAsync();
+        await _node.TurnsAsync(200);
 
         Assert.Equal(0, _node.Node.Etcd.Archived);
         Assert.Equal(AgentPhases.Degraded, _node.Report!.Node.Status!.Phase);
@@ -319,8 +301,7 @@ public sealed class ApplySimulationTests : IDisposable
     {
         await _node.AfterFirstRevisionAsync();
         _node.Node.Broken.Add("kube-apiserver-r2");
-        _node.Offer(ApiServerChanged);
-        await _node.UntilAsync(() => _node.State.Failed == 2);
-        await _node.ConvergeAsync();
+        _node.Offer(Simulation.ApiServerChanged);
+        await _node.UntilFallenBackAsync(from: 2);
     }
 }

@@ -32,9 +32,7 @@ public sealed class FirstRevisionSimulationTests : IDisposable
     [Fact]
     public async Task FirstRevision_AnotherApiServerIsWantedBeforeTheCommit_LeavesTheTemporaryEtcdAndCommitsThatOne()
     {
-        _node
-            .AfterBootstrap()
-            .Offer(Simulation.Next(Simulation.First, spec => spec with { ApiServer = spec.ApiServer with { EventTTL = "2h" } }));
+        _node.AfterBootstrap().Offer(Simulation.ApiServerChanged);
 
         await _node.ConvergeAsync();
 

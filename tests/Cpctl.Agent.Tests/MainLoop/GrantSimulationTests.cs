@@ -1,7 +1,6 @@
 using Cpctl.Agent.Tests.Simulated;
 using Cpctl.Api.Contract.Status;
 using Cpctl.Etcd.Membership;
-using Cpctl.StaticPods.Rendering;
 
 namespace Cpctl.Agent.Tests.MainLoop;
 
@@ -10,13 +9,6 @@ namespace Cpctl.Agent.Tests.MainLoop;
 public sealed class GrantSimulationTests : IDisposable
 {
     private static readonly DisruptionRequest Other = new("cp2", DisruptionKinds.Reboot, "r");
-
-    private static readonly Revision EtcdChanged = Simulation.Next(Simulation.First, spec =>
-        spec with
-        {
-            Etcd = spec.Etcd with { SnapshotCount = 5000 },
-        }
-    );
 
     private readonly Simulation _node = new();
 
@@ -27,7 +19,7 @@ public sealed class GrantSimulationTests : IDisposable
     {
         _node.Gate.Grant(Other);
         await _node.AfterFirstRevisionAsync();
-        _node.Offer(EtcdChanged);
+        _node.Offer(Simulation.EtcdChanged);
 
         await _node.ConvergeAsync();
         Assert.Equal((1, AgentPhases.Ready), (_node.State.LastGood, _node.Report!.Node.Status!.Phase));
@@ -41,11 +33,11 @@ public sealed class GrantSimulationTests : IDisposable
     public async Task Revision_WhoseGrantIsLostAfterItBegan_StopsNoEtcd()
     {
         await _node.AfterFirstRevisionAsync();
-        _node.Offer(EtcdChanged);
+        _node.Offer(Simulation.EtcdChanged);
         await _node.TurnAsync();
         _node.Gate.Grant(Other);
 
-        await TurnsAsync();
+        await _node.TurnsAsync(40);
 
         Assert.NotNull(_node.Node.Running("etcd-r1"));
         Assert.Equal("etcd can't be restarted now: cp2 holds the grant for a reboot", _node.Report!.Waiting);
@@ -60,7 +52,7 @@ public sealed class GrantSimulationTests : IDisposable
         _node.Gate.Grant(Other);
         var spec = _node.Api.Node!.Spec;
         (spec.Restart, spec.AllowedRestart) = (new() { Id = "5", Components = ["kube-scheduler"] }, "5");
-        await TurnsAsync();
+        await _node.TurnsAsync(40);
         Assert.DoesNotContain("restart kube-scheduler", _node.Steps);
 
         spec.Restart = isWithdrawn ? null : spec.Restart;
@@ -77,13 +69,13 @@ public sealed class GrantSimulationTests : IDisposable
     public async Task Fallback_ThatRestartsAHealthyEtcd_WaitsForOtherWorkButNotForAWrite(bool refusesWrites)
     {
         await _node.AfterFirstRevisionAsync();
-        _node.Offer(EtcdChanged);
+        _node.Offer(Simulation.EtcdChanged);
         await _node.UntilAsync(() => _node.Node.Etcd.Owner == "etcd-r2");
         _node.Node.Broken.Add("kube-scheduler");
         await _node.UntilAsync(() => _node.State.Failed == 2);
         _node.Node.Broken.Clear();
         _node.Gate.Grant(Other);
-        await TurnsAsync();
+        await _node.TurnsAsync(40);
         Assert.Equal("etcd can't be restarted now: cp2 holds the grant for a reboot", _node.Report!.Waiting);
 
         (_node.Gate.Record, _node.Gate.RefusesWrites) = (new(), refusesWrites);
@@ -96,13 +88,7 @@ public sealed class GrantSimulationTests : IDisposable
         _node.Gate.Grant(new("cp1", DisruptionKinds.Restart, "5"));
         var spec = _node.Api.Node!.Spec;
         (spec.Restart, spec.AllowedRestart) = (new() { Id = "5", Components = ["etcd"] }, "5");
-        await TurnsAsync();
+        await _node.TurnsAsync(40);
         Assert.Equal("5", _node.Report.Node.Status!.Restarted);
-    }
-
-    private async Task TurnsAsync()
-    {
-        for (var turn = 0; turn < 40; turn++)
-            await _node.TurnAsync();
     }
 }

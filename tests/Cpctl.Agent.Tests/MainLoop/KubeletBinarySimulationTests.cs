@@ -44,8 +44,7 @@ public sealed class KubeletBinarySimulationTests : IDisposable
         _node.Node.Images.Answer = _ => answer;
         Offer(Simulation.First, "v1.20.3");
 
-        await _node.UntilAsync(() => _node.State.Failed == 2);
-        await _node.ConvergeAsync();
+        await _node.UntilFallenBackAsync(from: 2);
 
         Assert.Contains(reason, _node.State.FailureReason, StringComparison.Ordinal);
         Assert.Equal("/usr/bin/kubelet\nKubernetes v1.20.2\n", Started);
@@ -83,8 +82,7 @@ public sealed class KubeletBinarySimulationTests : IDisposable
         var second = Revision.After(Simulation.First, RevisionRenderer.Render(TestSpecs.Spec("v1.22.0"), TestSpecs.Facts));
         _node.Offer(Revision.After(second, RevisionRenderer.Render(TestSpecs.Spec("v1.23.0"), TestSpecs.Facts)));
 
-        await _node.UntilAsync(() => _node.State.Failed == 3);
-        await _node.ConvergeAsync();
+        await _node.UntilFallenBackAsync(from: 3);
 
         Assert.Contains("the machine's own kubelet is too old", _node.State.FailureReason, StringComparison.Ordinal);
         Assert.Equal(image, _node.Report!.Node.Status!.Kubelet!.Image);

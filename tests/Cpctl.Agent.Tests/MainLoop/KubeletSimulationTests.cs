@@ -14,12 +14,7 @@ public sealed class KubeletSimulationTests : IDisposable
 {
     private static readonly Revision ServerChanged = Simulation.Next(Simulation.First, spec => spec with { Version = "v1.21.0" });
 
-    private static readonly Revision KubeletChanged = Simulation.Next(Simulation.First, spec =>
-        spec with
-        {
-            Kubelet = new KubeletSpec { Configuration = new JsonObject { ["maxPods"] = 1 } },
-        }
-    );
+    private static readonly Revision KubeletChanged = Simulation.Next(Simulation.First, spec => spec with { Kubelet = MaxPods(1) });
 
     private readonly Simulation _node = new();
 
@@ -33,8 +28,7 @@ public sealed class KubeletSimulationTests : IDisposable
         await _node.AfterFirstRevisionAsync();
         _node.Node.KubeletIsDown = true;
         _node.Offer(ServerChanged);
-        for (var i = 0; i < 500; i++)
-            await _node.TurnAsync();
+        await _node.TurnsAsync(500);
 
         Assert.Null(_node.State.Failed);
         Assert.Equal(AgentPhases.Waiting, _node.Report!.Node.Status!.Phase);
@@ -67,12 +61,8 @@ public sealed class KubeletSimulationTests : IDisposable
         _node.Offer(KubeletChanged);
         await _node.UntilAsync(() => KubeletText.Contains("maxPods", StringComparison.Ordinal));
 
-        _node.Offer(Simulation.Next(KubeletChanged, spec => spec with { Kubelet = new KubeletSpec
-                    {
-                        Configuration = new JsonObject { ["maxPods"] = 1 },
-                    }, ApiServer = new ApiServerSpec { EventTTL = "2h" } }));
-        await _node.UntilAsync(() => _node.State.Failed == 3);
-        await _node.ConvergeAsync();
+        _node.Offer(Simulation.Next(KubeletChanged, spec => spec with { Kubelet = MaxPods(1), ApiServer = new() { EventTTL = "2h" } }));
+        await _node.UntilFallenBackAsync(from: 3);
 
         Assert.Contains("the kubelet is not healthy", _node.State.FailureReason, StringComparison.Ordinal);
         Assert.DoesNotContain("maxPods", KubeletText, StringComparison.Ordinal);
@@ -82,13 +72,10 @@ public sealed class KubeletSimulationTests : IDisposable
     [Fact]
     public async Task NewRevision_AnotherComesWhileTheTestPodStarts_GetsItsOwnTestPod()
     {
-        await _node.AfterFirstRevisionAsync();
-        _node.Node.KubeletStartsNothingWith = text => text.Contains("maxPods", StringComparison.Ordinal);
-        _node.Offer(KubeletChanged);
+        await OfferKubeletThatStartsNothingAsync();
         await _node.UntilAsync(() => File.Exists(_node.Paths.Manifest(KubeletTestPodManifest.PodName)));
 
-        var kubelet = new KubeletSpec { Configuration = new JsonObject { ["maxPods"] = 1 } };
-        _node.Offer(Simulation.Next(KubeletChanged, spec => spec with { Kubelet = kubelet, Version = "v1.20.3" }));
+        _node.Offer(Simulation.Next(KubeletChanged, spec => spec with { Kubelet = MaxPods(1), Version = "v1.20.3" }));
         _node.Node.KubeletStartsNothingWith = _ => false;
         await _node.ConvergeAsync();
 
@@ -100,9 +87,7 @@ public sealed class KubeletSimulationTests : IDisposable
     [Fact]
     public async Task NewRevision_KubeletAnswersAndStartsNoPod_GoesBackWithoutAnApi()
     {
-        await _node.AfterFirstRevisionAsync();
-        _node.Node.KubeletStartsNothingWith = text => text.Contains("maxPods", StringComparison.Ordinal);
-        _node.Offer(KubeletChanged);
+        await OfferKubeletThatStartsNothingAsync();
         await _node.TurnAsync();
         _node.Api.IsDown = true;
 
@@ -110,8 +95,7 @@ public sealed class KubeletSimulationTests : IDisposable
             _node.Report!.Node.Status!.Components[^1].Message?.Contains("does not start a pod", StringComparison.Ordinal) == true
         );
         Assert.False(_node.Report!.Node.Status!.Components[^1].Ready);
-        await _node.UntilAsync(() => _node.State.Failed == 2);
-        await _node.ConvergeAsync();
+        await _node.UntilFallenBackAsync(from: 2);
 
         Assert.Contains("does not start a pod", _node.State.FailureReason, StringComparison.Ordinal);
         Assert.Equal(1, _node.State.LastGood);
@@ -124,16 +108,13 @@ public sealed class KubeletSimulationTests : IDisposable
     [Fact]
     public async Task NewRevision_NodeBootsBeforeTheProof_StartsWithTheOldFilesAndGivesUpInTime()
     {
-        await _node.AfterFirstRevisionAsync();
-        _node.Node.KubeletStartsNothingWith = text => text.Contains("maxPods", StringComparison.Ordinal);
-        _node.Offer(KubeletChanged);
+        await OfferKubeletThatStartsNothingAsync();
         await _node.UntilAsync(() => KubeletText.Contains("maxPods", StringComparison.Ordinal));
 
         _node.Reboot();
 
         Assert.DoesNotContain("maxPods", KubeletText, StringComparison.Ordinal);
-        await _node.UntilAsync(() => _node.State.Failed == 2);
-        await _node.ConvergeAsync();
+        await _node.UntilFallenBackAsync(from: 2);
         Assert.Equal(1, _node.State.LastGood);
         AssertNoTrial();
         Assert.Empty(_node.Node.Violations);
@@ -142,9 +123,7 @@ public sealed class KubeletSimulationTests : IDisposable
     [Fact]
     public async Task NewRevision_AgentEndsBeforeTheProof_TheHostGoesBackAndTheRevisionCountsAsFailed()
     {
-        await _node.AfterFirstRevisionAsync();
-        _node.Node.KubeletStartsNothingWith = text => text.Contains("maxPods", StringComparison.Ordinal);
-        _node.Offer(KubeletChanged);
+        await OfferKubeletThatStartsNothingAsync();
         await _node.UntilAsync(() => KubeletText.Contains("maxPods", StringComparison.Ordinal));
 
         _node.LoseAgentUntilTheTrialIsOver();
@@ -156,8 +135,7 @@ public sealed class KubeletSimulationTests : IDisposable
         AssertNoTrial();
 
         _node.Node.KubeletStartsNothingWith = _ => false;
-        _node.Offer(KubeletChanged, retry: 1);
-        await _node.ConvergeAsync();
+        await _node.RollOutAsync(KubeletChanged, retry: 1);
 
         Assert.Equal(2, _node.State.LastGood);
         AssertNoTrial();
@@ -171,14 +149,7 @@ public sealed class KubeletSimulationTests : IDisposable
         _node.Node.KubeletStartsNothingWith = text => text.Contains("maxPods", StringComparison.Ordinal);
         _node.Offer(KubeletChanged);
         await _node.UntilAsync(() => KubeletText.Contains("maxPods: 1", StringComparison.Ordinal));
-        _node.Offer(
-            Simulation.Next(KubeletChanged, spec =>
-                spec with
-                {
-                    Kubelet = new KubeletSpec { Configuration = new JsonObject { ["maxPods"] = 2 } },
-                }
-            )
-        );
+        _node.Offer(Simulation.Next(KubeletChanged, spec => spec with { Kubelet = MaxPods(2) }));
         await _node.UntilAsync(() => KubeletText.Contains("maxPods: 2", StringComparison.Ordinal));
 
         _node.Reboot();
@@ -216,15 +187,11 @@ public sealed class KubeletSimulationTests : IDisposable
     [Fact]
     public async Task NewRevision_FailedForTheKubeletAndTriedAgain_IsProvedAnew()
     {
-        await _node.AfterFirstRevisionAsync();
-        _node.Node.KubeletStartsNothingWith = text => text.Contains("maxPods", StringComparison.Ordinal);
-        _node.Offer(KubeletChanged);
-        await _node.UntilAsync(() => _node.State.Failed == 2);
-        await _node.ConvergeAsync();
+        await OfferKubeletThatStartsNothingAsync();
+        await _node.UntilFallenBackAsync(from: 2);
 
         _node.Node.KubeletStartsNothingWith = _ => false;
-        _node.Offer(KubeletChanged, retry: 1);
-        await _node.ConvergeAsync();
+        await _node.RollOutAsync(KubeletChanged, retry: 1);
 
         Assert.Equal(2, _node.State.LastGood);
         Assert.Empty(_node.Node.Violations);
@@ -239,6 +206,15 @@ public sealed class KubeletSimulationTests : IDisposable
         await _node.ConvergeAsync();
 
         Assert.Equal(FileModes.Secret, File.GetUnixFileMode(_node.Paths.KubeletConfigFile));
+    }
+
+    private static KubeletSpec MaxPods(int count) => new() { Configuration = new JsonObject { ["maxPods"] = count } };
+
+    private async Task OfferKubeletThatStartsNothingAsync()
+    {
+        await _node.AfterFirstRevisionAsync();
+        _node.Node.KubeletStartsNothingWith = text => text.Contains("maxPods", StringComparison.Ordinal);
+        _node.Offer(KubeletChanged);
     }
 
     private void AssertNoTrial()

@@ -15,16 +15,14 @@ public sealed class LastingFailureTests
         var revision = Simulation.Next(Simulation.First, spec => spec, "cpctl:next");
         simulation.Offer(revision);
 
-        await simulation.UntilAsync(() => simulation.State.Failed == 2);
-        await simulation.ConvergeAsync();
+        await simulation.UntilFallenBackAsync(from: 2);
 
         Assert.StartsWith("the step \"start cpctl-agent-r2\" failed for ", simulation.State.FailureReason, StringComparison.Ordinal);
         Assert.Equal(1, simulation.State.LastGood);
         Assert.Empty(simulation.Node.Violations);
 
         obstacle.Delete();
-        simulation.Offer(revision, retry: 1);
-        await simulation.ConvergeAsync();
+        await simulation.RollOutAsync(revision, retry: 1);
         Assert.Equal(2, simulation.State.LastGood);
     }
 
@@ -40,8 +38,7 @@ public sealed class LastingFailureTests
         simulation.Kill();
         simulation.Offer(revision == 1 ? Simulation.First : Simulation.Next(Simulation.First, spec => spec, "cpctl:next"));
 
-        for (var turn = 0; turn < 400; turn++)
-            await simulation.TurnAsync();
+        await simulation.TurnsAsync(400);
 
         Assert.Equal(failed, simulation.State.Failed);
     }

@@ -27,9 +27,7 @@ public sealed class MissingImageTests : IDisposable
     [Fact]
     public async Task NewRevision_ImageCannotBeHad_IsAFaultBeforeTheRevisionFails()
     {
-        await _node.AfterFirstRevisionAsync();
-        _node.Node.AbsentImages.Add(Image);
-        _node.Offer(Upgrade);
+        await OfferUpgradeWithoutItsImageAsync();
 
         await _node.UntilAsync(() => _node.Failures.Lasting.Any(failure => !failure.IsNotice), limit: 45);
 
@@ -62,8 +60,7 @@ public sealed class MissingImageTests : IDisposable
         _node.Node.AbsentImages.Add(Image);
         _node.Offer(Upgrade);
 
-        await _node.UntilAsync(() => _node.State.Failed == 2);
-        await _node.ConvergeAsync();
+        await _node.UntilFallenBackAsync(from: 2);
 
         Assert.Contains(Image, _node.State.FailureReason, StringComparison.Ordinal);
         Assert.Contains("the registry does not have it", _node.State.FailureReason, StringComparison.Ordinal);
@@ -74,9 +71,7 @@ public sealed class MissingImageTests : IDisposable
     [Fact]
     public async Task NewRevision_ImageComesLate_StatusSaysWhyAndTheRevisionIsApplied()
     {
-        await _node.AfterFirstRevisionAsync();
-        _node.Node.AbsentImages.Add(Image);
-        _node.Offer(Upgrade);
+        await OfferUpgradeWithoutItsImageAsync();
 
         await _node.UntilAsync(() =>
             _node.Report!.Node.Status!.Components.Any(component =>
@@ -94,12 +89,9 @@ public sealed class MissingImageTests : IDisposable
     [Fact]
     public async Task NewRevision_RegistryLimitsRequests_WaitsAsLongAsItTakes()
     {
-        await _node.AfterFirstRevisionAsync();
-        _node.Node.AbsentImages.Add(Image);
+        await OfferUpgradeWithoutItsImageAsync();
         _node.Node.Cri.Refusal = "429 Too Many Requests";
-        _node.Offer(Upgrade);
-        for (var i = 0; i < 1000; i++)
-            await _node.TurnAsync();
+        await _node.TurnsAsync(1000);
 
         Assert.Null(_node.State.Failed);
         Assert.InRange(_node.Node.Cri.Pulled.Count, 2, 20);
@@ -111,10 +103,8 @@ public sealed class MissingImageTests : IDisposable
     [Fact]
     public async Task NewRevision_MirrorIsNamedWhileTheRegistryIsLeftAlone_IsTriedAtOnce()
     {
-        await _node.AfterFirstRevisionAsync();
-        _node.Node.AbsentImages.Add(Image);
+        await OfferUpgradeWithoutItsImageAsync();
         _node.Node.Cri.Refusal = "429 Too Many Requests";
-        _node.Offer(Upgrade);
         await _node.UntilAsync(() => _node.Node.Cri.Pulled.Count == 1);
         await _node.TurnAsync();
         Assert.Single(_node.Node.Cri.Pulled);
@@ -124,13 +114,18 @@ public sealed class MissingImageTests : IDisposable
         await _node.TurnAsync();
 
         Assert.Equal(2, _node.Node.Cri.Pulled.Count);
+        var hosts = Path.Combine(_node.Paths.RegistryHostsDirectory, "registry.k8s.io/hosts.toml");
         Assert.Contains(
             "http://10.0.0.9",
-            await File.ReadAllTextAsync(
-                Path.Combine(_node.Paths.RegistryHostsDirectory, "registry.k8s.io/hosts.toml"),
-                TestContext.Current.CancellationToken
-            ),
+            await File.ReadAllTextAsync(hosts, TestContext.Current.CancellationToken),
             StringComparison.Ordinal
         );
+    }
+
+    private async Task OfferUpgradeWithoutItsImageAsync()
+    {
+        await _node.AfterFirstRevisionAsync();
+        _node.Node.AbsentImages.Add(Image);
+        _node.Offer(Upgrade);
     }
 }

@@ -16,8 +16,8 @@ public sealed class PrerequisiteTests : IDisposable
 
     private static readonly Dictionary<string, Revision> Changes = new(StringComparer.Ordinal)
     {
-        ["api"] = Next(spec => spec with { ApiServer = spec.ApiServer with { EventTTL = "2h" } }),
-        ["etcd"] = Next(spec => spec with { Etcd = spec.Etcd with { SnapshotCount = 5000 } }),
+        ["api"] = Simulation.ApiServerChanged,
+        ["etcd"] = Simulation.EtcdChanged,
         ["agent"] = Simulation.Next(Simulation.First, spec => spec, "example.org/cpctl:next"),
         ["scheduler"] = Next(spec => Scheduler(spec, "2")),
         ["kubelet"] = Next(spec => Kubelet(spec, """{"serializeImagePulls": false}""")),
@@ -74,8 +74,7 @@ public sealed class PrerequisiteTests : IDisposable
         await _node.AfterFirstRevisionAsync();
         Leave(new(cpu, memory * Mi, pods));
 
-        _node.Offer(Changes[change]);
-        await _node.ConvergeAsync();
+        await _node.RollOutAsync(Changes[change]);
 
         Assert.Equal(2, _node.State.LastGood);
     }
@@ -107,8 +106,7 @@ public sealed class PrerequisiteTests : IDisposable
         _node.Node.Cri.ImageOfSandboxes = isInSettings ? null : Pause;
         _node.Node.AbsentImages.Add(Pause);
 
-        _node.Offer(Changes["scheduler"]);
-        await _node.ConvergeAsync();
+        await _node.RollOutAsync(Changes["scheduler"]);
 
         Assert.Equal((2, Pause), (_node.State.Failed, _node.State.MissingImage));
         Assert.Equal(before, Containers);
@@ -118,14 +116,12 @@ public sealed class PrerequisiteTests : IDisposable
     public async Task Revision_ImageOfAnEarlierRevisionWasCollected_StopsNothingAndNamesIt()
     {
         await _node.AfterFirstRevisionAsync();
-        _node.Offer(Changes["scheduler"]);
-        await _node.ConvergeAsync();
+        await _node.RollOutAsync(Changes["scheduler"]);
         var before = Containers;
         var image = PodStartRequirements.Read(_node.Node.Running("kube-scheduler")!.Manifest).Images[0];
         _node.Node.AbsentImages.Add(image);
 
-        _node.Offer(Simulation.Next(Changes["scheduler"], spec => Scheduler(spec, "3")));
-        await _node.ConvergeAsync();
+        await _node.RollOutAsync(Simulation.Next(Changes["scheduler"], spec => Scheduler(spec, "3")));
 
         Assert.Equal((3, image), (_node.State.Failed, _node.State.MissingImage));
         Assert.Equal(before, Containers);
@@ -145,8 +141,7 @@ public sealed class PrerequisiteTests : IDisposable
             PathType = "File",
         };
 
-        _node.Offer(Next(spec => spec with { Scheduler = spec.Scheduler with { ExtraVolumes = [volume] } }));
-        await _node.ConvergeAsync();
+        await _node.RollOutAsync(Next(spec => spec with { Scheduler = spec.Scheduler with { ExtraVolumes = [volume] } }));
 
         Assert.Contains("/etc/missing (File)", _node.State.FailureReason, StringComparison.Ordinal);
         Assert.Equal(before, Containers);
@@ -163,7 +158,7 @@ public sealed class PrerequisiteTests : IDisposable
         await _node.AfterFirstRevisionAsync();
         var steps = _node.Steps.Count;
 
-        _node.Offer(
+        await _node.RollOutAsync(
             Next(spec =>
                 spec with
                 {
@@ -171,7 +166,6 @@ public sealed class PrerequisiteTests : IDisposable
                 }
             )
         );
-        await _node.ConvergeAsync();
 
         Assert.Equal(
             ["fall back from revision 2: spec.virtualIP does not fit this node: this machine has no interface eth9"],
@@ -188,8 +182,7 @@ public sealed class PrerequisiteTests : IDisposable
         if (answers)
             _node.Network.Served.Add("10.0.0.10");
 
-        _node.Offer(Next(spec => spec with { VirtualIP = new() { Address = "10.0.0.10" } }));
-        await _node.ConvergeAsync();
+        await _node.RollOutAsync(Next(spec => spec with { VirtualIP = new() { Address = "10.0.0.10" } }));
 
         Assert.Equal(expected, _node.State.LastGood);
     }

@@ -1,6 +1,6 @@
 using Cpctl.Agent.Planning;
-using Cpctl.Agent.Tests.Planning;
 using Cpctl.Api.Contract.Configuration;
+using static Cpctl.Agent.Tests.Planning.Observations;
 
 namespace Cpctl.Agent.Tests.MainLoop;
 
@@ -14,13 +14,12 @@ public sealed class SilentKmsTests
     [InlineData(6445, true, "wait: the KMS plugin at unix:///run/kms/plugin.sock can't be used: it does not answer")]
     public void Next_NodeRestartedWithoutItsKms_OpensThePortToTheServerThatRunsAndWaits(int? redirect, bool runs, string expected)
     {
-        var settled = Observations.Settled;
-        var node = settled with
+        var node = Settled with
         {
             Redirect = redirect,
-            KmsPlugins = Observations.SilentKms,
-            Pods = [.. settled.Pods.Where(run => runs || run.PodName != "kube-apiserver-r2")],
-            Health = new Dictionary<string, PodHealth>(settled.Health, StringComparer.Ordinal)
+            KmsPlugins = SilentKms,
+            Pods = [.. Settled.Pods.Where(run => runs || run.PodName != "kube-apiserver-r2")],
+            Health = new Dictionary<string, PodHealth>(Settled.Health, StringComparer.Ordinal)
             {
                 ["kube-apiserver-r2"] = PodHealth.Bad("kms-providers failed"),
             },
@@ -35,24 +34,14 @@ public sealed class SilentKmsTests
     [InlineData(true, 3600)]
     public void Next_NodeRestartedWithoutItsKmsDuringARollout_OpensThePortToTheServerFromBefore(bool isStarted, int waited)
     {
-        var settled = Observations.Settled;
-        var node = settled with
+        var node = RestartedDuringARollout(waited) with
         {
-            LastGood = 1,
-            Redirect = null,
-            KmsPlugins = Observations.SilentKms,
             Manifests =
             [
-                .. settled.Manifests.Where(manifest => isStarted || manifest.Component != ComponentNames.ApiServer),
+                .. Settled.Manifests.Where(manifest => isStarted || manifest.Component != ComponentNames.ApiServer),
                 new ManifestFile("kube-apiserver-r1", "--secure-port=6444"),
             ],
-            Pods =
-            [
-                .. settled.Pods.Where(run => isStarted || run.PodName != "kube-apiserver-r2"),
-                Observations.Run("kube-apiserver-r1", 1, 1),
-            ],
-            Health = new Dictionary<string, PodHealth>(StringComparer.Ordinal),
-            Waited = new Dictionary<string, TimeSpan>(StringComparer.Ordinal) { [WaitTimerKeys.Others] = TimeSpan.FromSeconds(waited) },
+            Pods = [.. Settled.Pods.Where(run => isStarted || run.PodName != "kube-apiserver-r2"), Run("kube-apiserver-r1", 1, 1)],
         };
 
         Assert.Equal(new ApplyStep.Redirect(6444), ApplyStepPlanner.Next(node));
@@ -64,15 +53,9 @@ public sealed class SilentKmsTests
     [InlineData(3600, "redirect port 6443 to 6445")]
     public void Next_NodeRestartedWithoutItsKmsDuringARollout_WaitsForTheServerFromBeforeUnlessItDoesNotStart(int waited, string expected)
     {
-        var settled = Observations.Settled;
-        var node = settled with
+        var node = RestartedDuringARollout(waited) with
         {
-            LastGood = 1,
-            Redirect = null,
-            KmsPlugins = Observations.SilentKms,
-            Manifests = [.. settled.Manifests, new ManifestFile("kube-apiserver-r1", "--secure-port=6444")],
-            Health = new Dictionary<string, PodHealth>(StringComparer.Ordinal),
-            Waited = new Dictionary<string, TimeSpan>(StringComparer.Ordinal) { [WaitTimerKeys.Others] = TimeSpan.FromSeconds(waited) },
+            Manifests = [.. Settled.Manifests, new ManifestFile("kube-apiserver-r1", "--secure-port=6444")],
         };
 
         Assert.Equal(expected, ApplyStepPlanner.Next(node).Text);
@@ -81,7 +64,7 @@ public sealed class SilentKmsTests
     [Fact]
     public void Next_PluginIsLostAfterTheNewApiServerWasStarted_TheRevisionHasNotFailed()
     {
-        var node = Observations.Settled with
+        var node = Settled with
         {
             LastGood = 1,
             Health = new Dictionary<string, PodHealth>(StringComparer.Ordinal),
@@ -92,14 +75,21 @@ public sealed class SilentKmsTests
         };
 
         Assert.IsType<ApplyStep.FallBack>(ApplyStepPlanner.Next(node));
-        Assert.Equal(
-            WaitTimerKeys.Others,
-            Assert.IsType<ApplyStep.Wait>(ApplyStepPlanner.Next(node with { KmsPlugins = Observations.SilentKms })).Key
-        );
+        Assert.Equal(WaitTimerKeys.Others, Assert.IsType<ApplyStep.Wait>(ApplyStepPlanner.Next(node with { KmsPlugins = SilentKms })).Key);
 
         // Unless the kubelet's change may have stopped the plugin's pod.
         Assert.IsType<ApplyStep.FallBack>(
-            ApplyStepPlanner.Next(node with { KmsPlugins = Observations.SilentKms, KubeletIsRewritten = true, KubeletIsProved = true })
+            ApplyStepPlanner.Next(node with { KmsPlugins = SilentKms, KubeletIsRewritten = true, KubeletIsProved = true })
         );
     }
+
+    private static NodeObservation RestartedDuringARollout(int waited) =>
+        Settled with
+        {
+            LastGood = 1,
+            Redirect = null,
+            KmsPlugins = SilentKms,
+            Health = new Dictionary<string, PodHealth>(StringComparer.Ordinal),
+            Waited = new Dictionary<string, TimeSpan>(StringComparer.Ordinal) { [WaitTimerKeys.Others] = TimeSpan.FromSeconds(waited) },
+        };
 }

@@ -23,8 +23,8 @@ public sealed class TakenPortTests : IDisposable
     {
         await _node.AfterFirstRevisionAsync();
         Listen((Everywhere, 6444), (Everywhere, 6445));
-        _node.Offer(Simulation.Next(Simulation.First, spec => spec with { ApiServer = spec.ApiServer with { EventTTL = "2h" } }));
-        await TurnsAsync(400);
+        _node.Offer(Simulation.ApiServerChanged);
+        await _node.TurnsAsync(400);
 
         Assert.Equal((6444, 1, null), (_node.Node.Slots.Current, _node.State.LastGood, _node.State.Failed));
         Assert.Contains("port 6445 is in use by another program", Status(ComponentNames.ApiServer).Message, StringComparison.Ordinal);
@@ -61,7 +61,7 @@ public sealed class TakenPortTests : IDisposable
         await _node.AfterFirstRevisionAsync();
         _node.Reboot();
         Listen((address, ComponentPorts.Scheduler));
-        await TurnsAsync(100);
+        await _node.TurnsAsync(100);
 
         var scheduler = Status(ComponentNames.Scheduler);
         Assert.NotNull(_node.Node.Running(ComponentNames.Scheduler));
@@ -80,12 +80,6 @@ public sealed class TakenPortTests : IDisposable
     }
 
     private ComponentStatus Status(string component) => _node.Report!.Node.Status!.Components.Single(one => one.Name == component);
-
-    private async Task TurnsAsync(int count)
-    {
-        for (var turn = 0; turn < count; turn++)
-            await _node.TurnAsync();
-    }
 
     private void Listen(params (string Address, int Port)[] sockets)
     {

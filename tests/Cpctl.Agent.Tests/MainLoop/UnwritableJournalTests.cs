@@ -17,8 +17,7 @@ public sealed class UnwritableJournalTests : IDisposable
         await _node.TurnAsync();
         _node.BreakJournal();
 
-        for (var turn = 0; turn < 50; turn++)
-            await _node.TurnAsync();
+        await _node.TurnsAsync(50);
 
         Assert.NotNull(_node.Report);
         _node.Kill();

@@ -45,22 +45,14 @@ public sealed class WorkerSimulationTests : IDisposable
         Assert.Equal(1, _api.Node!.Spec.TargetRevision);
     }
 
-    [Fact]
-    public async Task Follow_SameFiles_MakesNoRevision()
+    [Theory]
+    [InlineData("v1.20.2")] // the same files
+    [InlineData("v1.28.4")] // not every control-plane node runs it yet
+    public async Task Follow_ControlPlaneStillRunsTheSameRelease_MakesNoRevision(string wanted)
     {
         await StageFirstAsync();
 
-        _api.Follow(ControlPlane("v1.20.2", running: "v1.20.2"));
-
-        Assert.Equal(1, _api.Node!.Spec.TargetRevision);
-    }
-
-    [Fact]
-    public async Task Follow_ReleaseThatNotEveryControlPlaneNodeRuns_Waits()
-    {
-        await StageFirstAsync();
-
-        _api.Follow(ControlPlane("v1.28.4", running: "v1.20.2"));
+        _api.Follow(ControlPlane(wanted, running: "v1.20.2"));
 
         Assert.Equal(1, _api.Node!.Spec.TargetRevision);
     }
@@ -120,14 +112,7 @@ public sealed class WorkerSimulationTests : IDisposable
     [Fact]
     public async Task PatchStatusAsync_AnswerWithSettingsOfThePool_GivesTheKubeletThese()
     {
-        _kubernetes.Put(
-            ResourceTypes.ControlPlaneNodes,
-            new ControlPlaneNode
-            {
-                Metadata = new ObjectMeta { Name = TestSpecs.Node.Name },
-                Spec = new ControlPlaneNodeSpec { Role = NodeRoles.Worker, PoolKubelet = """{"maxPods":50}""" },
-            }
-        );
+        Assign(new ControlPlaneNodeSpec { Role = NodeRoles.Worker, PoolKubelet = """{"maxPods":50}""" });
         await StageFirstAsync();
 
         await _api.PatchStatusAsync(new JsonObject { ["status"] = new JsonObject() }, TestContext.Current.CancellationToken);
@@ -183,14 +168,7 @@ public sealed class WorkerSimulationTests : IDisposable
         controlPlane.Metadata.Name = "cluster";
         controlPlane.Spec.Registries = [new RegistrySpec { Host = "a.example.org" }, new RegistrySpec { Host = "b.example.org" }];
         _kubernetes.Put(ResourceTypes.ControlPlanes, controlPlane);
-        _kubernetes.Put(
-            ResourceTypes.ControlPlaneNodes,
-            new ControlPlaneNode
-            {
-                Metadata = new ObjectMeta { Name = TestSpecs.Node.Name },
-                Spec = new ControlPlaneNodeSpec { PoolRegistries = """[{"host":"b.example.org","mirrors":["http://10.0.0.9"]}]""" },
-            }
-        );
+        Assign(new ControlPlaneNodeSpec { PoolRegistries = """[{"host":"b.example.org","mirrors":["http://10.0.0.9"]}]""" });
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
         var running = _api.RunAsync(stop.Token);
         while (_api.ControlPlane is null)
@@ -213,10 +191,15 @@ public sealed class WorkerSimulationTests : IDisposable
 
     public void Dispose() => _root.Delete(recursive: true);
 
+    private void Assign(ControlPlaneNodeSpec assigned, string[]? annotations = null)
+    {
+        var metadata = new ObjectMeta { Name = TestSpecs.Node.Name, Annotations = annotations?.ToDictionary(key => key, _ => "true") };
+        _kubernetes.Put(ResourceTypes.ControlPlaneNodes, new ControlPlaneNode { Metadata = metadata, Spec = assigned });
+    }
+
     private async Task<ControlPlaneNodeStatus> ReportAsync(ControlPlaneNodeSpec assigned, params string[] annotations)
     {
-        var metadata = new ObjectMeta { Name = TestSpecs.Node.Name, Annotations = annotations.ToDictionary(key => key, _ => "true") };
-        _kubernetes.Put(ResourceTypes.ControlPlaneNodes, new ControlPlaneNode { Metadata = metadata, Spec = assigned });
+        Assign(assigned, annotations);
         var patch = new JsonObject { ["status"] = new JsonObject { ["lastGoodRevision"] = 1L } };
         await _api.PatchStatusAsync(patch, TestContext.Current.CancellationToken);
         return _kubernetes.Get(ResourceTypes.ControlPlaneNodes, null, TestSpecs.Node.Name).Status!;

@@ -38,7 +38,7 @@ public sealed class NftTests : IDisposable
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    private NftCli Real => new([.. _network.Enter, "nft"], TimeProvider.System);
+    private NftCli Real => _network.Nft;
 
     [Fact]
     public async Task ApplyListAndDelete_BesideASetOfANewerNft_Work()

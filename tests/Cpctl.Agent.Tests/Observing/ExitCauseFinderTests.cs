@@ -1,6 +1,7 @@
 using Cpctl.Agent.Observing;
 using Cpctl.Agent.Tests.Simulated;
 using Cpctl.Api.Contract.Configuration;
+using Cpctl.NodeLocal.Tests;
 
 namespace Cpctl.Agent.Tests.Observing;
 
@@ -21,11 +22,9 @@ public sealed class ExitCauseFinderTests
     public async Task Status_AComponentKeepsEnding_QuotesItsLog()
     {
         using var node = await new Simulation().AfterFirstRevisionAsync();
-        Directory.CreateDirectory(node.Paths.PodLogsDirectory);
-        await File.WriteAllTextAsync(
+        TemporaryNode.Write(
             Path.Combine(node.Paths.PodLogsDirectory, "kube-scheduler.log"),
-            "2026-01-02T03:04:05Z stderr F Error: configmaps is forbidden\n",
-            TestContext.Current.CancellationToken
+            "2026-01-02T03:04:05Z stderr F Error: configmaps is forbidden\n"
         );
         node.Node.Crashing.Add(ComponentNames.Scheduler);
         node.Reboot();

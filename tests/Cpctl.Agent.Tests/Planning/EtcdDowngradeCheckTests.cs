@@ -4,7 +4,7 @@ using Cpctl.Agent.State;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.StaticPods.Rendering;
-using CsCheck;
+using static Cpctl.Agent.Tests.Planning.Observations;
 
 namespace Cpctl.Agent.Tests.Planning;
 
@@ -14,22 +14,18 @@ public sealed class EtcdDowngradeCheckTests
 {
     /// <summary>Builds an observation in which the newer etcd of revision 3 runs, and the target is revision 2 with etcd 3.4.</summary>
     private static NodeObservation GoingBack(string writtenFor, long lastGood = 2) =>
-        Observations.Settled with
+        Settled with
         {
             Target = new TargetRevision(
                 2,
                 6445,
-                Observations.Target.Pods,
+                Target.Pods,
                 [new RevisionFile(NodeSettings.FilePath, ComponentNames.Settings, "version: v1.20.2\netcd:\n  version: 3.4.23\n")]
             ),
             LastGood = lastGood,
-            Manifests =
-            [
-                .. Observations.Settled.Manifests.Where(manifest => manifest.Component != ComponentNames.Etcd),
-                new ManifestFile("etcd-r3", "etcd-r3"),
-            ],
-            Pods = [.. Observations.Settled.Pods.Where(run => run.PodName != "etcd-r2"), Observations.Run("etcd-r3", 3, 1)],
-            Etcd = Observations.Settled.Etcd with { WrittenFor = ReleaseVersion.Parse(writtenFor) },
+            Manifests = [.. ManifestsWithout(ComponentNames.Etcd), new ManifestFile("etcd-r3", "etcd-r3")],
+            Pods = [.. PodsWithout("etcd-r2"), Run("etcd-r3", 3, 1)],
+            Etcd = Settled.Etcd with { WrittenFor = ReleaseVersion.Parse(writtenFor) },
         };
 
     [Fact]
@@ -94,19 +90,14 @@ public sealed class EtcdDowngradeCheckTests
 
     [Fact]
     public void Next_AnyObservationWithNewerData_NeverStartsTheOlderEtcd() =>
-        Observations
-            .Any.Seeded()
-            .Sample(
-                any =>
-                {
-                    var node = any with
-                    {
-                        Target = GoingBack("3.5.0").Target,
-                        Etcd = any.Etcd with { HasData = true, WrittenFor = ReleaseVersion.Parse("3.5.0") },
-                    };
+        ForAnyObservation(any =>
+        {
+            var node = any with
+            {
+                Target = GoingBack("3.5.0").Target,
+                Etcd = any.Etcd with { HasData = true, WrittenFor = ReleaseVersion.Parse("3.5.0") },
+            };
 
-                    Assert.False(ApplyStepPlanner.Next(node) is ApplyStep.WriteManifest { Pod.Component: ComponentNames.Etcd });
-                },
-                iter: 20_000
-            );
+            Assert.False(ApplyStepPlanner.Next(node) is ApplyStep.WriteManifest { Pod.Component: ComponentNames.Etcd });
+        });
 }

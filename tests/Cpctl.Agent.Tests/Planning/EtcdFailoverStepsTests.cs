@@ -2,6 +2,7 @@ using Cpctl.Agent.Failover;
 using Cpctl.Agent.Planning;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Etcd.Membership;
+using static Cpctl.Agent.Tests.Planning.Observations;
 
 namespace Cpctl.Agent.Tests.Planning;
 
@@ -11,18 +12,15 @@ public sealed class EtcdFailoverStepsTests
     private static readonly string[] Others = ["https://10.0.0.2:2379", "https://10.0.0.3:2379"];
 
     /// <summary>An observation in which the new etcd pod waits beside the old one, which only remains to be removed.</summary>
-    private static readonly NodeObservation Replacing = Observations.Settled with
+    private static readonly NodeObservation Replacing = Settled with
     {
         LastGood = 1,
-        Manifests = [.. Observations.Settled.Manifests, new ManifestFile("etcd-r1", "etcd-r1")],
-        Pods =
-        [
-            .. Observations.Settled.Pods.Where(run => run.PodName != "etcd-r2"),
-            Observations.Run("etcd-r1", 1, 1),
-            Observations.Run("etcd-r2", 2, 5),
-        ],
-        Etcd = Observations.Settled.Etcd with { Backends = Others },
+        Manifests = [.. Settled.Manifests, new ManifestFile("etcd-r1", "etcd-r1")],
+        Pods = [.. PodsWithout("etcd-r2"), Run("etcd-r1", 1, 1), Run("etcd-r2", 2, 5)],
+        Etcd = Settled.Etcd with { Backends = Others },
     };
+
+    private static readonly NodeObservation FirstInstall = Settled with { LastGood = null, Failover = EtcdFailoverState.Temporary };
 
     [Fact]
     public void Next_EtcdIsAboutToGoDown_TheApiServerIsLedAwayFirst()
@@ -56,10 +54,7 @@ public sealed class EtcdFailoverStepsTests
     [InlineData(ComponentNames.Etcd, true)]
     [InlineData(ComponentNames.Scheduler, false)]
     public void Next_RestartOnTheOnlyNode_DrainsEtcdAlone(string component, bool drains) =>
-        Assert.Equal(
-            drains,
-            Assert.IsType<ApplyStep.Restart>(ApplyStepPlanner.Next(Observations.Settled with { RestartNext = component })).Drains
-        );
+        Assert.Equal(drains, Assert.IsType<ApplyStep.Restart>(ApplyStepPlanner.Next(Settled with { RestartNext = component })).Drains);
 
     [Fact]
     public void Next_JoiningNodesLearnerRuns_TheApiServerStartsOnceItVotes()
@@ -161,12 +156,7 @@ public sealed class EtcdFailoverStepsTests
     [InlineData(nameof(EtcdMemberListState.Voter), true)]
     public void Next_FirstInstall_TheApiServerLeavesTheTemporaryEtcdWhenTheNodesOwnHasAVote(string standing, bool leaves)
     {
-        var node = Observations.Settled with
-        {
-            LastGood = null,
-            Failover = EtcdFailoverState.Temporary,
-            Etcd = Observations.Settled.Etcd with { State = Enum.Parse<EtcdMemberListState>(standing) },
-        };
+        var node = FirstInstall with { Etcd = Settled.Etcd with { State = Enum.Parse<EtcdMemberListState>(standing) } };
 
         var step = ApplyStepPlanner.Next(node);
 
@@ -184,15 +174,12 @@ public sealed class EtcdFailoverStepsTests
     [InlineData("starting", "has left", "close")]
     public void Next_FirstInstallWithAVoter_TheControllerManagerWaitsOnlyForWhatComesByItself(string server, string temporary, string first)
     {
-        var settled = Observations.Settled;
-        var (manager, api) = (settled.Target.Pod(ComponentNames.ControllerManager)!, settled.Target.Pod(ComponentNames.ApiServer)!);
-        var node = settled with
+        var (manager, api) = (Settled.Target.Pod(ComponentNames.ControllerManager)!, Settled.Target.Pod(ComponentNames.ApiServer)!);
+        var node = FirstInstall with
         {
-            LastGood = null,
-            Failover = EtcdFailoverState.Temporary,
             Manifests =
             [
-                .. settled
+                .. Settled
                     .Manifests.Where(manifest => manifest.PodName != manager.PodName)
                     .Select(manifest =>
                         manifest.PodName == api.PodName && server == "of a corrected revision"
@@ -202,15 +189,15 @@ public sealed class EtcdFailoverStepsTests
             ],
             Pods =
             [
-                .. settled.Pods.Where(run =>
+                .. Settled.Pods.Where(run =>
                     run.PodName != manager.PodName && (run.PodName != api.PodName || server is "ready" or "starting")
                 ),
             ],
-            Health = new Dictionary<string, PodHealth>(settled.Health, StringComparer.Ordinal)
+            Health = new Dictionary<string, PodHealth>(Settled.Health, StringComparer.Ordinal)
             {
                 [api.PodName] = server == "ready" ? PodHealth.Good : PodHealth.Bad("it answers 500"),
             },
-            Etcd = settled.Etcd with { BootstrapMemberLeads = temporary == "leads", BootstrapMemberIsGone = temporary == "has left" },
+            Etcd = Settled.Etcd with { BootstrapMemberLeads = temporary == "leads", BootstrapMemberIsGone = temporary == "has left" },
         };
 
         Assert.Equal(
@@ -228,30 +215,21 @@ public sealed class EtcdFailoverStepsTests
     /// <summary>As from someone whose installation was interrupted. The restart comes after the commit.</summary>
     [Fact]
     public void Next_FirstInstallWhileAPersonWantsEtcdRestarted_TheApiServerLeavesTheTemporaryEtcdAllTheSame() =>
-        Assert.IsType<ApplyStep.CloseFailover>(
-            ApplyStepPlanner.Next(
-                Observations.Settled with
-                {
-                    LastGood = null,
-                    Failover = EtcdFailoverState.Temporary,
-                    RestartNext = ComponentNames.Etcd,
-                }
-            )
-        );
+        Assert.IsType<ApplyStep.CloseFailover>(ApplyStepPlanner.Next(FirstInstall with { RestartNext = ComponentNames.Etcd }));
 
     [Theory]
     [InlineData(nameof(EtcdFailoverState.Open))]
     [InlineData(nameof(EtcdFailoverState.Left))]
     public void Next_TheNewEtcdServes_TheApiServerIsLedBackBeforeAnythingElse(string failover)
     {
-        var node = Observations.Settled with { LastGood = 1, IsPrepared = false, Failover = Enum.Parse<EtcdFailoverState>(failover) };
+        var node = Settled with { LastGood = 1, IsPrepared = false, Failover = Enum.Parse<EtcdFailoverState>(failover) };
         Assert.IsType<ApplyStep.CloseFailover>(ApplyStepPlanner.Next(node));
     }
 
     [Fact]
     public void Next_TheNewEtcdDoesNotServeYet_TheFailoverStays()
     {
-        var node = Observations.Settled with { LastGood = 1, Failover = EtcdFailoverState.Open };
+        var node = Settled with { LastGood = 1, Failover = EtcdFailoverState.Open };
         Assert.IsType<ApplyStep.Wait>(
             ApplyStepPlanner.Next(node with { Etcd = node.Etcd with { Health = PodHealth.Bad("it does not answer") } })
         );
@@ -272,20 +250,20 @@ public sealed class EtcdFailoverStepsTests
     [Fact]
     public void Next_APersonWantsEtcdRestarted_TheApiServerIsLedAwayFirst()
     {
-        var asked = Observations.Settled with { RestartNext = ComponentNames.Etcd, Etcd = Replacing.Etcd };
+        var asked = Settled with { RestartNext = ComponentNames.Etcd, Etcd = Replacing.Etcd };
         Assert.IsType<ApplyStep.OpenFailover>(ApplyStepPlanner.Next(asked));
         Assert.IsType<ApplyStep.Restart>(ApplyStepPlanner.Next(asked with { Failover = EtcdFailoverState.Open }));
-        Assert.IsType<ApplyStep.CloseFailover>(ApplyStepPlanner.Next(Observations.Settled with { Failover = EtcdFailoverState.Open }));
+        Assert.IsType<ApplyStep.CloseFailover>(ApplyStepPlanner.Next(Settled with { Failover = EtcdFailoverState.Open }));
     }
 
     /// <summary>A new node with a learner, on which only these components run.</summary>
     private static NodeObservation Joining(params string[] components) =>
-        Observations.Settled with
+        Settled with
         {
             LastGood = null,
             Redirect = null,
-            Manifests = [.. Observations.Settled.Manifests.Where(manifest => components.Contains(manifest.Component))],
-            Pods = [.. Observations.Settled.Pods.Where(run => components.Contains(ManifestFile.ComponentOf(run.PodName)))],
-            Etcd = Observations.Settled.Etcd with { State = EtcdMemberListState.Learner, Backends = Others },
+            Manifests = [.. Settled.Manifests.Where(manifest => components.Contains(manifest.Component))],
+            Pods = [.. Settled.Pods.Where(run => components.Contains(ManifestFile.ComponentOf(run.PodName)))],
+            Etcd = Settled.Etcd with { State = EtcdMemberListState.Learner, Backends = Others },
         };
 }

@@ -191,6 +191,14 @@ internal static class Observations
             _ => new RuntimePod(name, 2, null, true, "c", 0, null),
         };
 
+    /// <summary>Checks a rule on samples of <see cref="Any"/>.</summary>
+    public static void ForAnyObservation(Action<NodeObservation> check) => Any.Seeded().Sample(check, iter: 20_000);
+
+    public static IEnumerable<ManifestFile> ManifestsWithout(string component) =>
+        Settled.Manifests.Where(manifest => manifest.Component != component);
+
+    public static IEnumerable<RuntimePod> PodsWithout(string podName) => Settled.Pods.Where(run => run.PodName != podName);
+
     public static RuntimePod Run(string name, long revision, int since) =>
         new(name, revision, DateTimeOffset.UnixEpoch.AddSeconds(since), true, "c-" + name, 0, null);
 

@@ -3,6 +3,7 @@ using Cpctl.Agent.State;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Etcd.Membership;
+using static Cpctl.Agent.Tests.Planning.Observations;
 
 namespace Cpctl.Agent.Tests.Planning;
 
@@ -12,32 +13,30 @@ public sealed class RestartStepsTests
     [Fact]
     public void Next_Asked_RestartsTheComponentOfASettledNode()
     {
-        var step = ApplyStepPlanner.Next(Observations.Settled with { RestartNext = ComponentNames.Scheduler });
+        var step = ApplyStepPlanner.Next(Settled with { RestartNext = ComponentNames.Scheduler });
         Assert.Equal(ComponentNames.Scheduler, Assert.IsType<ApplyStep.Restart>(step).Component);
     }
 
     [Fact]
     public void Next_NodeIsOnItsWayToARevision_ComesFirst()
     {
-        var busy = Observations.Settled with { LastGood = 1, RestartNext = ComponentNames.Scheduler };
+        var busy = Settled with { LastGood = 1, RestartNext = ComponentNames.Scheduler };
         Assert.IsNotType<ApplyStep.Restart>(ApplyStepPlanner.Next(busy));
     }
 
     [Fact]
     public void Next_EtcdAndTheGateIsShut_Waits()
     {
-        var etcd = Observations.Settled.Etcd with { Gate = GateDecision.Refuse("cp2 is unhealthy") };
-        var step = ApplyStepPlanner.Next(Observations.Settled with { RestartNext = ComponentNames.Etcd, Etcd = etcd });
+        var etcd = Settled.Etcd with { Gate = GateDecision.Refuse("cp2 is unhealthy") };
+        var step = ApplyStepPlanner.Next(Settled with { RestartNext = ComponentNames.Etcd, Etcd = etcd });
         Assert.Contains("cp2 is unhealthy", Assert.IsType<ApplyStep.Wait>(step).Reason, StringComparison.Ordinal);
     }
 
     [Fact]
     public void Next_EtcdLeads_MovesLeadershipFirst()
     {
-        var etcd = Observations.Settled.Etcd with { IsLeader = true, HasOtherVoters = true };
-        Assert.IsType<ApplyStep.MoveLeadership>(
-            ApplyStepPlanner.Next(Observations.Settled with { RestartNext = ComponentNames.Etcd, Etcd = etcd })
-        );
+        var etcd = Settled.Etcd with { IsLeader = true, HasOtherVoters = true };
+        Assert.IsType<ApplyStep.MoveLeadership>(ApplyStepPlanner.Next(Settled with { RestartNext = ComponentNames.Etcd, Etcd = etcd }));
     }
 
     [Fact]

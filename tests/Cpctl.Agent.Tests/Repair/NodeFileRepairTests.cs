@@ -31,21 +31,13 @@ public sealed class NodeFileRepairTests : IDisposable
         File.Delete(spare);
         Directory.CreateDirectory(spare);
 
-        for (var turn = 0; Reported() is null; turn++)
-        {
-            Assert.True(turn < 130, "the failure was not reported");
-            await _node.TurnAsync();
-        }
+        await AssertSoonAsync(() => Reported() is not null, "the failure was not reported");
 
         Assert.True(Reported()!.IsNotice);
         Assert.Contains("agent-state.json", Reported()!.Error, StringComparison.Ordinal);
 
         Directory.Delete(spare);
-        for (var turn = 0; Reported() is not null; turn++)
-        {
-            Assert.True(turn < 130, "the notice stays");
-            await _node.TurnAsync();
-        }
+        await AssertSoonAsync(() => Reported() is null, "the notice stays");
 
         Assert.True(File.Exists(spare));
 
@@ -77,11 +69,7 @@ public sealed class NodeFileRepairTests : IDisposable
         {
             var before = await File.ReadAllTextAsync(file, TestContext.Current.CancellationToken);
             Damage(file, damage);
-            for (var turn = 0; !IsRebuilt(file, before); turn++)
-            {
-                Assert.True(turn < 130, $"{Paths.OnNode(file)} was not rebuilt; {string.Join("; ", _node.Failures.Lasting)}");
-                await _node.TurnAsync();
-            }
+            await AssertSoonAsync(() => IsRebuilt(file, before), $"{Paths.OnNode(file)} was not rebuilt");
         }
 
         await _node.ConvergeAsync();
@@ -96,11 +84,7 @@ public sealed class NodeFileRepairTests : IDisposable
     public async Task EachFileThatAnAgentNeedsToStart_DamagedRightAfterTheFirstCommit_IsRestoredByTheHost(string? damage)
     {
         _node.AfterBootstrap();
-        for (var turn = 0; _node.State.LastGood is null; turn++)
-        {
-            Assert.True(turn < 130, "nothing was committed");
-            await _node.TurnAsync();
-        }
+        await AssertSoonAsync(() => _node.State.LastGood is not null, "nothing was committed");
 
         _node.Reboot();
         string[] files =
@@ -181,8 +165,7 @@ public sealed class NodeFileRepairTests : IDisposable
     {
         await _node.AfterFirstRevisionAsync();
         _node.Node.Crashing.Add("cpctl-agent-r2");
-        _node.Offer(Simulation.Next(Simulation.First, spec => spec, "registry.example/cpctl:bad"), retry: 3);
-        await _node.ConvergeAsync();
+        await _node.RollOutAsync(Simulation.Next(Simulation.First, spec => spec, "registry.example/cpctl:bad"), retry: 3);
         var (reason, steps) = (_node.State.FailureReason, _node.Steps.Count);
         _node.Kill();
         var spec = _node.Api.Node!.Spec;
@@ -262,8 +245,7 @@ public sealed class NodeFileRepairTests : IDisposable
         Directory.Delete(Paths.Credentials("kube-apiserver"), recursive: true);
         _node.Node.Broken.Add("kube-apiserver-r1");
 
-        for (var second = 0; second < 25; second++)
-            await _node.TurnAsync();
+        await _node.TurnsAsync(25);
         Assert.Empty(_node.Node.Cri.Stopped);
 
         await _node.UntilAsync(() => _node.Node.Cri.Stopped.Count > 0, limit: 30);
@@ -323,33 +305,6 @@ public sealed class NodeFileRepairTests : IDisposable
         Assert.Equal(files.Length, Archived().Length);
     }
 
-    [Fact]
-    public void MountWatch_DirectoryOrLockReplaced_NamesIt()
-    {
-        var source = "/host/state";
-        DeletedMountDetector Watch() => new(Paths, () => [$"36 35 98:0 {source} {Paths.StateDirectory} rw - ext4 /dev/sda rw"]);
-        FileLock.TryAcquire(Paths.AgentLock)!.Dispose();
-        var (first, second) = (Watch(), Watch());
-        Assert.Null(first.Replaced() ?? second.Replaced());
-
-        source += "//deleted";
-        Assert.Equal(Paths.StateDirectory, first.Replaced());
-
-        File.Delete(Paths.AgentLock);
-        Assert.Equal(Paths.AgentLock, second.Replaced());
-    }
-
-    [Fact]
-    public void MountWatch_LogsAreDeleted_NamesTheirDirectory()
-    {
-        var source = "/var/log/pods";
-        var watch = new DeletedMountDetector(Paths, () => [$"36 35 98:0 {source} {Paths.PodLogsDirectory} ro - ext4 /dev/sda rw"]);
-        Assert.Null(watch.Replaced());
-
-        source += "//deleted";
-        Assert.Equal(Paths.PodLogsDirectory, watch.Replaced());
-    }
-
     [Theory]
     [InlineData(null)]
     [InlineData("")]
@@ -399,6 +354,15 @@ public sealed class NodeFileRepairTests : IDisposable
                 && now.Split('\n')[0] == before.Split('\n')[0]
             )
         );
+
+    private async Task AssertSoonAsync(Func<bool> condition, string failure)
+    {
+        for (var turn = 0; !condition(); turn++)
+        {
+            Assert.True(turn < 130, $"{failure}; {string.Join("; ", _node.Failures?.Lasting ?? [])}");
+            await _node.TurnAsync();
+        }
+    }
 
     private string[] Archived() =>
         Directory.Exists(Paths.ArchiveDirectory) ? Directory.GetFileSystemEntries(Paths.ArchiveDirectory, "*-damaged*") : [];

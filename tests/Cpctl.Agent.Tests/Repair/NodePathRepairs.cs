@@ -38,7 +38,8 @@ internal static class NodePathRepairs
         new Dictionary<string, string>(StringComparer.Ordinal)
         {
             ["NodeFileRepairTests, beside the matrix"] =
-                "MembershipFile EtcdDataDirectory EvictedNodesFile AgentJournal KubeletProgramsDirectory AgentLock LocksDirectory",
+                "MembershipFile EtcdDataDirectory EvictedNodesFile AgentJournal KubeletProgramsDirectory",
+            ["DeletedMountDetectorTests"] = "AgentLock LocksDirectory",
             ["SigningKeysFetcherTests"] = "SignersFile SpareSignersFile",
             ["CpctlHostInstallerTests"] = "BinDirectory",
             ["HostRepairTests and HostRepairWatchTests"] = "KubeletGuardFile KubeletDropInFile MachineUnitsMarker",

@@ -12,8 +12,7 @@ public sealed class NodeEventsTests
     public async Task Apply_NewRevision_TellsEachComponentAndTheCommit()
     {
         using var simulation = await new Simulation().AfterFirstRevisionAsync();
-        simulation.Offer(Simulation.Next(Simulation.First, spec => spec with { ApiServer = new ApiServerSpec { EventTTL = "2h" } }));
-        await simulation.ConvergeAsync();
+        await simulation.RollOutAsync(Simulation.ApiServerChanged);
 
         var told = await ToldAsync(simulation);
 
@@ -28,9 +27,8 @@ public sealed class NodeEventsTests
     {
         using var simulation = await new Simulation().AfterFirstRevisionAsync();
         simulation.Node.Etcd.GateIsShut = true;
-        simulation.Offer(Simulation.Next(Simulation.First, spec => spec with { Etcd = spec.Etcd with { SnapshotCount = 5000 } }));
-        for (var turn = 0; turn < 200; turn++)
-            await simulation.TurnAsync();
+        simulation.Offer(Simulation.EtcdChanged);
+        await simulation.TurnsAsync(200);
 
         var waits = (await ToldAsync(simulation)).Where(one => one.Reason == "GateWaits").ToArray();
 

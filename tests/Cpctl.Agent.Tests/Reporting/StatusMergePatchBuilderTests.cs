@@ -1,12 +1,10 @@
 using System.Net;
 using System.Text.Json.Nodes;
-using Cpctl.Agent.ClusterApi;
 using Cpctl.Agent.Reporting;
 using Cpctl.Agent.Tests.Simulated;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.KubeClient;
 using Cpctl.KubeClient.Runtime;
-using Cpctl.StaticPods.Rendering;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 
@@ -127,16 +125,14 @@ public sealed class StatusMergePatchBuilderTests
     {
         const string Message =
             "controlplanenodes.cpctl.dev \"cp1\" is forbidden: ValidatingAdmissionPolicy 'frozen' with binding 'all' denied request: not today";
-        var (api, time) = (
-            new RefusingApi(new KubernetesApiException(HttpStatusCode.UnprocessableEntity, "Invalid", Message)),
-            new FakeTimeProvider { AutoAdvanceAmount = TimeSpan.FromMilliseconds(10) }
-        );
+        var api = new SimulatedApi { PatchRefusal = new KubernetesApiException(HttpStatusCode.UnprocessableEntity, "Invalid", Message) };
+        var time = new FakeTimeProvider { AutoAdvanceAmount = TimeSpan.FromMilliseconds(10) };
         var reporter = new BackgroundStatusSender(api, new FailureTracker(time), time, NullLogger.Instance);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
         var running = reporter.RunAsync(stop.Token);
 
         reporter.Publish(new ControlPlaneNodeStatus { Phase = "Ready" });
-        await UntilAsync(() => reporter.Problem != "no answer yet", time);
+        await time.AdvanceUntilAsync(() => reporter.Problem != "no answer yet", TimeSpan.FromSeconds(1));
 
         Assert.StartsWith(
             "the ValidatingAdmissionPolicy \"frozen\" with binding \"all\" denies it (exclude",
@@ -147,31 +143,5 @@ public sealed class StatusMergePatchBuilderTests
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
     }
 
-    private sealed class RefusingApi(KubernetesApiException refusal) : IAgentApi
-    {
-        public ControlPlaneNode? Node => null;
-
-        public ControlPlane? ControlPlane => null;
-
-        public Task RunAsync(CancellationToken cancellationToken) => Task.CompletedTask;
-
-        public Task<ControlPlaneNodeSpec?> ReadAssignedAsync(CancellationToken cancellationToken) => throw refusal;
-
-        public Task<Revision> GetRevisionAsync(long number, CancellationToken cancellationToken) => Task.FromException<Revision>(refusal);
-
-        public Task PatchStatusAsync(JsonObject patch, CancellationToken cancellationToken) => Task.FromException(refusal);
-    }
-
     private static string Phase(JsonObject patch) => patch["status"]!["phase"]!.GetValue<string>();
-
-    /// <summary>Lets time pass, and others run, until the condition holds.</summary>
-    private static async Task UntilAsync(Func<bool> condition, FakeTimeProvider time)
-    {
-        while (!condition())
-        {
-            time.Advance(TimeSpan.FromSeconds(1));
-            await Task.Yield();
-            TestContext.Current.CancellationToken.ThrowIfCancellationRequested();
-        }
-    }
 }

@@ -155,24 +155,11 @@ public sealed class ProvidedAuthorityTests
             case "of an earlier release":
                 var asked = RotationRequest.Of(simulation.Cluster.ControlPlane)! with { Fingerprint = "" };
                 await new UserSuppliedCaSecret(simulation.Cluster.Kubernetes).PutAsync(asked, Make(simulation, CaKind.Etcd), default);
-                Annotate(simulation, asked.ToString());
+                simulation.Annotate(asked.ToString());
                 break;
             case "of another request":
-                Annotate(simulation, "etcd/other/brought/0af1");
+                simulation.Annotate("etcd/other/brought/0af1");
                 break;
         }
-    }
-
-    private static void Annotate(SimulatedRotation simulation, string request)
-    {
-        var controlPlane = simulation.Cluster.ControlPlane;
-        var annotations = new Dictionary<string, string>(StringComparer.Ordinal) { [WellKnownNames.RotateAnnotation] = request };
-        simulation.Cluster.Kubernetes.Put(
-            ResourceTypes.ControlPlanes,
-            controlPlane with
-            {
-                Metadata = controlPlane.Metadata with { Annotations = annotations },
-            }
-        );
     }
 }

@@ -44,7 +44,7 @@ public sealed class RotationAfterEvictionTests
             Assert.Empty(node.Signers.Encryption.Retired);
             Assert.Empty(node.Signers.ServiceAccounts.RetiredPublicKeys);
         });
-        Assert.DoesNotContain(gone.Name, (await simulation.PublishedAsync()).Data!.Keys);
+        Assert.DoesNotContain(gone.Name, simulation.Published().Data!.Keys);
     }
 
     /// <summary>
@@ -78,15 +78,7 @@ public sealed class RotationAfterEvictionTests
 
         Assert.Equal(step, simulation.Rotation!.Step);
 
-        var made = simulation.Cluster.ControlPlane;
-        simulation.Cluster.Kubernetes.Put(
-            ResourceTypes.ControlPlanes,
-            made with
-            {
-                Metadata = made.Metadata with { Uid = "another", Generation = 1 },
-                Status = null,
-            }
-        );
+        simulation.RecreateControlPlane();
         for (var round = 0; round < 6 && (await evicted.ListAsync(TestContext.Current.CancellationToken))[0].Unrotated.Count > 0; round++)
             await simulation.SettleAsync();
 

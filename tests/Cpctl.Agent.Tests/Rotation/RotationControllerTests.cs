@@ -73,15 +73,7 @@ public sealed class RotationControllerTests
         await simulation.WorkAsync(rounds: 4);
         var (before, keys) = (simulation.Nodes[0].Signers, simulation.Cluster.ControlPlane.Status!.Keys!);
         var revisions = simulation.Cluster.Revisions().Count;
-        var made = simulation.Cluster.ControlPlane;
-        simulation.Cluster.Kubernetes.Put(
-            ResourceTypes.ControlPlanes,
-            made with
-            {
-                Metadata = made.Metadata with { Uid = "another", Generation = 1 },
-                Status = null,
-            }
-        );
+        simulation.RecreateControlPlane();
         await simulation.WorkAsync(rounds: 8);
 
         Assert.Equal(before.Generation, simulation.Nodes[0].Signers.Generation);
@@ -119,9 +111,7 @@ public sealed class RotationControllerTests
         await simulation.SettleAsync();
 
         Assert.Equal(RotationStepNames.Complete, simulation.Rotation!.Step);
-        Assert.DoesNotContain((await simulation.PublishedAsync()).Data!.Values, box =>
-            SealedBox.RecipientOf(box) == intruder.PublicKey.Fingerprint
-        );
+        Assert.DoesNotContain(simulation.Published().Data!.Values, box => SealedBox.RecipientOf(box) == intruder.PublicKey.Fingerprint);
     }
 
     [Fact]

@@ -65,36 +65,28 @@ internal sealed class SimulatedRotation : IDisposable
     }
 
     /// <summary>Requests a rotation as `cpctl certs rotate` does, unless one is under way.</summary>
-    public void Request(string name)
-    {
-        var controlPlane = Cluster.ControlPlane;
-        var annotations = new Dictionary<string, string>(StringComparer.Ordinal)
-        {
-            [WellKnownNames.RotateAnnotation] = $"{name}/{++_requests}",
-        };
-        Cluster.Kubernetes.Put(
-            ResourceTypes.ControlPlanes,
-            controlPlane with
-            {
-                Metadata = controlPlane.Metadata with { Annotations = annotations },
-            }
-        );
-    }
+    public void Request(string name) => Annotate($"{name}/{++_requests}");
 
     /// <summary>Requests a rotation to a provided CA, as `cpctl certs rotate --authorities` does.</summary>
     public async Task RequestAsync(string name, CaKeyPair brought)
     {
         var request = new RotationRequest(name, (++_requests).ToString(), brought.Fingerprint);
         await new UserSuppliedCaSecret(Cluster.Kubernetes).PutAsync(request, brought, default);
+        Annotate(request.ToString());
+    }
+
+    public void Annotate(string request)
+    {
         var controlPlane = Cluster.ControlPlane;
-        var annotations = new Dictionary<string, string>(StringComparer.Ordinal) { [WellKnownNames.RotateAnnotation] = request.ToString() };
-        Cluster.Kubernetes.Put(
-            ResourceTypes.ControlPlanes,
-            controlPlane with
-            {
-                Metadata = controlPlane.Metadata with { Annotations = annotations },
-            }
-        );
+        controlPlane.Metadata.Annotations = new Dictionary<string, string> { [WellKnownNames.RotateAnnotation] = request };
+        Cluster.Kubernetes.Put(ResourceTypes.ControlPlanes, controlPlane);
+    }
+
+    /// <summary>A user deletes the ControlPlane and creates it again, without its status.</summary>
+    public void RecreateControlPlane()
+    {
+        var metadata = Cluster.ControlPlane.Metadata with { Uid = "another", Generation = 1 };
+        Cluster.Kubernetes.Put(ResourceTypes.ControlPlanes, Cluster.ControlPlane with { Metadata = metadata, Status = null });
     }
 
     public Task<Secret?> ProvidedAsync() =>
@@ -111,10 +103,8 @@ internal sealed class SimulatedRotation : IDisposable
     /// <summary>A user names a KMS in <c>spec.encryption.kms</c>, or takes it away.</summary>
     public void EncryptBy(KmsSpec? kms)
     {
-        var controlPlane = Cluster.ControlPlane;
-        var spec = controlPlane.Spec with { Encryption = controlPlane.Spec.Encryption with { Kms = kms } };
-        var metadata = controlPlane.Metadata with { Generation = controlPlane.Metadata.Generation + 1 };
-        Cluster.Kubernetes.Put(ResourceTypes.ControlPlanes, controlPlane with { Metadata = metadata, Spec = spec });
+        var spec = Cluster.ControlPlane.Spec;
+        Cluster.SetSpec(spec with { Encryption = spec.Encryption with { Kms = kms } });
     }
 
     public Task RotateAsync() =>
@@ -183,15 +173,8 @@ internal sealed class SimulatedRotation : IDisposable
             default
         );
 
-    public async Task<Secret> PublishedAsync() =>
-        (
-            await Cluster.Kubernetes.TryGetAsync(
-                ResourceTypes.Secrets,
-                WellKnownNames.SystemNamespace,
-                WellKnownNames.SignersSecret,
-                default
-            )
-        )!;
+    public Secret Published() =>
+        Cluster.Kubernetes.Get(ResourceTypes.Secrets, WellKnownNames.SystemNamespace, WellKnownNames.SignersSecret);
 
     /// <summary>Removes all signatures and any memory of them, to simulate a cluster of an older cpctl.</summary>
     public async Task ForgetSignaturesAsync()
@@ -231,23 +214,13 @@ internal sealed class SimulatedRotation : IDisposable
         if (node.Runs)
         {
             Values.Write($"/api/v1/namespaces/default/secrets/s{which % 5}", node);
-            Cluster.Kubernetes.Put(
-                ResourceTypes.Secrets,
-                new Secret
-                {
-                    Metadata = new ObjectMeta { Namespace = "default", Name = $"s{which % 5}" },
-                }
-            );
+            Cluster.Kubernetes.Put(ResourceTypes.Secrets, new Secret { Metadata = InDefault($"s{which % 5}") });
             Values.Write($"/api/v1/namespaces/default/configmaps/c{which % 5}", node);
-            Cluster.Kubernetes.Put(
-                ResourceTypes.ConfigMaps,
-                new ConfigMap
-                {
-                    Metadata = new ObjectMeta { Namespace = "default", Name = $"c{which % 5}" },
-                }
-            );
+            Cluster.Kubernetes.Put(ResourceTypes.ConfigMaps, new ConfigMap { Metadata = InDefault($"c{which % 5}") });
             Values.Sign(node);
         }
+
+        static ObjectMeta InDefault(string name) => new() { Namespace = "default", Name = name };
     }
 
     /// <summary>Runs all nodes and controllers until nothing changes, advancing the clock through their waits.</summary>
@@ -290,24 +263,9 @@ internal sealed class SimulatedRotation : IDisposable
 
         foreach (var (client, server) in running.SelectMany(client => running.Select(server => (client, server))))
         {
-            foreach (var bundle in server.EtcdTrust)
-            {
-                Assert.All(client.ShownToEtcd, leaf =>
-                    Assert.True(RotatingNode.Trusts(bundle, leaf), $"{server.Name} refuses {client.Name}")
-                );
-            }
-
-            foreach (var bundle in server.ClusterTrust)
-            {
-                Assert.All(client.ShownToCluster, leaf =>
-                    Assert.True(RotatingNode.Trusts(bundle, leaf), $"{server.Name} refuses {client.Name}")
-                );
-            }
-
-            Assert.True(
-                RotatingNode.Trusts(server.FrontProxyTrust, client.ShownToExtensions),
-                $"{server.Name} refuses the front proxy of {client.Name}"
-            );
+            AssertAccepts(server.EtcdTrust, client.ShownToEtcd, $"{server.Name} refuses {client.Name}");
+            AssertAccepts(server.ClusterTrust, client.ShownToCluster, $"{server.Name} refuses {client.Name}");
+            AssertAccepts([server.FrontProxyTrust], [client.ShownToExtensions], $"{server.Name} refuses the front proxy of {client.Name}");
         }
     }
 
@@ -316,6 +274,9 @@ internal sealed class SimulatedRotation : IDisposable
         foreach (var node in _nodes.Concat(_gone))
             node.Dispose();
     }
+
+    private static void AssertAccepts(IEnumerable<string> bundles, IEnumerable<string> leaves, string failure) =>
+        Assert.All(bundles, bundle => Assert.All(leaves, leaf => Assert.True(RotatingNode.Trusts(bundle, leaf), failure)));
 
     /// <summary>Whichever API server the load balancer chose.</summary>
     private void Wrote(string path)

@@ -1,4 +1,3 @@
-using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using Cpctl.Agent.LocalApi;
@@ -16,15 +15,13 @@ public sealed class ComponentMetricsProxyTests : IDisposable
     private const string Request = "GET /metrics/etcd HTTP/1.1\r\nHost: a\r\nAccept-Encoding: gzip\r\nConnection: close\r\n\r\n";
 
     private readonly CertifiedNode _node = new();
-    private readonly Socket _listener = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+    private readonly Socket _listener = LoopbackSockets.Listen();
     private readonly ComponentMetricsProxy _sut;
     private Uri _source;
 
     public ComponentMetricsProxyTests()
     {
         _sut = new ComponentMetricsProxy(new MetricsPortTls(_node.Paths));
-        _listener.Bind(new IPEndPoint(IPAddress.Loopback, 0));
-        _listener.Listen();
         _source = new Uri($"http://{_listener.LocalEndPoint}/metrics");
     }
 

@@ -53,12 +53,7 @@ public sealed class ConnectionLimiterTests
         Assert.False(next.IsCompleted);
 
         _sut.GiveBack(places[7]);
-        while (!next.IsCompleted)
-        {
-            Cancellation.ThrowIfCancellationRequested();
-            _time.Advance(ConnectionLimiter.Least);
-            await Task.Yield();
-        }
+        await _time.AdvanceUntilAsync(() => next.IsCompleted, ConnectionLimiter.Least);
 
         Assert.DoesNotContain(places, place => place.Lost.IsCompleted);
     }

@@ -15,6 +15,8 @@ public sealed class MetricsRequestAuthorizerTests
 
     public MetricsRequestAuthorizerTests() => _sut = new MetricsRequestAuthorizer(_reviews, _time);
 
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
     [Theory]
     [InlineData(null, null, 401)]
     [InlineData(null, "unknown", 401)]
@@ -89,9 +91,9 @@ public sealed class MetricsRequestAuthorizerTests
         };
         var reviews = new AccessReviewClient(api);
 
-        var user = await reviews.IdentifyAsync("secret", TestContext.Current.CancellationToken);
+        var user = await reviews.IdentifyAsync("secret", Cancellation);
 
-        Assert.True(await reviews.MayReadMetricsAsync(user!, TestContext.Current.CancellationToken));
+        Assert.True(await reviews.MayReadMetricsAsync(user!, Cancellation));
         Assert.Equal(
             [
                 """{"token":"secret"}""",
@@ -102,11 +104,5 @@ public sealed class MetricsRequestAuthorizerTests
     }
 
     private async Task<int?> AskAsync(string? certificate, string? token) =>
-        (
-            await _sut.RefusalAsync(
-                certificate is null ? null : new UserInfo { Username = certificate },
-                token,
-                TestContext.Current.CancellationToken
-            )
-        )?.Status;
+        (await _sut.RefusalAsync(certificate is null ? null : new UserInfo { Username = certificate }, token, Cancellation))?.Status;
 }

@@ -13,6 +13,8 @@ internal sealed class SimulatedApi : IAgentApi
 
     public bool IsDown { get; set; }
 
+    public KubernetesApiException? PatchRefusal { get; init; }
+
     public List<JsonObject> Patches { get; } = [];
 
     public ControlPlaneNode? Node { get; private set; }
@@ -40,6 +42,8 @@ internal sealed class SimulatedApi : IAgentApi
     {
         if (IsDown)
             throw new KubernetesTransportException("connection refused", null);
+        if (PatchRefusal is not null)
+            return Task.FromException(PatchRefusal);
 
         Patches.Add(patch);
         return Task.CompletedTask;

@@ -22,6 +22,7 @@ using Cpctl.KubeClient.Runtime;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Cri;
 using Cpctl.NodeLocal.Registries;
+using Cpctl.NodeLocal.Tests;
 using Cpctl.Pki.Sealing;
 using Cpctl.Pki.Signers;
 using Cpctl.StaticPods.Rendering;
@@ -96,6 +97,18 @@ internal sealed class Simulation : IDisposable
 
     public static Revision First { get; } = Revision.After(null, RevisionRenderer.Render(TestSpecs.Spec(), TestSpecs.Facts));
 
+    public static Revision ApiServerChanged { get; } =
+        Next(First, spec => spec with { ApiServer = spec.ApiServer with { EventTTL = "2h" } });
+
+    public static Revision EtcdChanged { get; } = Next(First, spec => spec with { Etcd = spec.Etcd with { SnapshotCount = 5000 } });
+
+    public static Revision EverythingChanged { get; } =
+        Next(
+            First,
+            spec => spec with { Version = "v1.21.0", Etcd = spec.Etcd with { SnapshotCount = 5000 } },
+            "registry.example/cpctl:0.2.0"
+        );
+
     /// <summary>A revision after <paramref name="previous"/> in which everything <paramref name="change"/> touches differs.</summary>
     public static Revision Next(Revision previous, Func<ControlPlaneSpec, ControlPlaneSpec> change, string? image = null) =>
         Revision.After(
@@ -112,9 +125,9 @@ internal sealed class Simulation : IDisposable
         Put(files, "kube-apiserver-r1");
         PutKubelet(files);
         Node.Failover.LeadToTheTemporaryEtcd();
-        Write(Paths.Manifest(ManifestFile.BootstrapEtcd), "apiVersion: v1\nkind: Pod\n");
-        Write(Paths.BootstrapEtcdEndpointFile, "https://10.0.0.1:12379\n");
-        Write(Path.Combine(Paths.BootstrapEtcdDataDirectory, "member"), "data");
+        TemporaryNode.Write(Paths.Manifest(ManifestFile.BootstrapEtcd), "apiVersion: v1\nkind: Pod\n");
+        TemporaryNode.Write(Paths.BootstrapEtcdEndpointFile, "https://10.0.0.1:12379\n");
+        TemporaryNode.Write(Path.Combine(Paths.BootstrapEtcdDataDirectory, "member"), "data");
         Node.Etcd.BootstrapMember = true;
         for (var i = 0; i < 10; i++)
             Node.Tick();
@@ -172,8 +185,6 @@ internal sealed class Simulation : IDisposable
     {
         Kill();
         Node.Reboot();
-        if (Directory.Exists(Paths.RunDirectory))
-            Directory.Delete(Paths.RunDirectory, recursive: true);
         PutKubeletBack();
     }
 
@@ -227,6 +238,25 @@ internal sealed class Simulation : IDisposable
         }
 
         Assert.Fail($"not so after {limit} turns; waiting: {Report?.Waiting}; last steps: {string.Join(" | ", Steps.TakeLast(12))}");
+    }
+
+    /// <summary>Offers a revision and runs turns until the agent has nothing to do, whether it has committed or fallen back.</summary>
+    public Task RollOutAsync(Revision revision, int? retry = null)
+    {
+        Offer(revision, retry);
+        return ConvergeAsync();
+    }
+
+    public async Task UntilFallenBackAsync(long from)
+    {
+        await UntilAsync(() => State.Failed == from);
+        await ConvergeAsync();
+    }
+
+    public async Task TurnsAsync(int count)
+    {
+        for (var turn = 0; turn < count; turn++)
+            await TurnAsync();
     }
 
     /// <summary>One turn of the agent and one tick of the world.</summary>
@@ -347,7 +377,7 @@ internal sealed class Simulation : IDisposable
             node.Save(Paths);
             var files = NodePlaceholders.Fill(First, node, 6444);
             foreach (var file in files.Where(file => file is { IsManifest: false, Component: ComponentNames.ApiServer }))
-                Write(Paths.At(file.Path), file.Text);
+                TemporaryNode.Write(Paths.At(file.Path), file.Text);
             SignerSet.Create(PkiSettings.From(TestSpecs.Spec(), node.Endpoint), _time).Save(Paths);
             SealingKey.LoadOrCreate(Paths).Dispose();
             SealingKey.LoadOrCreate(Paths.MachineSealingKeyFile).Dispose();
@@ -360,17 +390,14 @@ internal sealed class Simulation : IDisposable
     }
 
     private void Put(IReadOnlyList<RevisionFile> files, string podName) =>
-        Write(Paths.Manifest(podName), files.Single(file => file.Path.EndsWith($"/{podName}.yaml", StringComparison.Ordinal)).Text);
+        TemporaryNode.Write(
+            Paths.Manifest(podName),
+            files.Single(file => file.Path.EndsWith($"/{podName}.yaml", StringComparison.Ordinal)).Text
+        );
 
     private void PutKubelet(IReadOnlyList<RevisionFile> files)
     {
         foreach (var file in files.Where(file => file.Component == ComponentNames.Kubelet))
-            Write(Paths.At(file.Path), file.Text);
-    }
-
-    private static void Write(string path, string text)
-    {
-        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
-        File.WriteAllText(path, text);
+            TemporaryNode.Write(Paths.At(file.Path), file.Text);
     }
 }

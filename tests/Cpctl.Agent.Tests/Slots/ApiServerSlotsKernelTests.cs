@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Net;
-using Cpctl.Agent.Nftables;
 using Cpctl.Agent.Slots;
 using Cpctl.Agent.Tests.Nftables;
 using Cpctl.Api.Contract.Configuration;
@@ -15,23 +14,24 @@ public sealed class ApiServerSlotsKernelTests : IDisposable
 
     private readonly NetworkNamespace _network = NetworkNamespace.Create();
 
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
     [Fact]
     public async Task RedirectAsync_FlippedRepeatedRemoved_KernelAgrees()
     {
-        var cancellationToken = TestContext.Current.CancellationToken;
-        var slots = new ApiServerPortSwitch([.. _network.Enter, "nft"], () => Service, TimeProvider.System);
-        Assert.Null(await slots.CurrentAsync(cancellationToken));
+        var slots = SwitchFor(Service);
+        Assert.Null(await slots.CurrentAsync(Cancellation));
 
-        Assert.True(await slots.RedirectAsync(ApiServerPortSwitch.First, cancellationToken));
-        Assert.Equal(ApiServerPortSwitch.First, await slots.CurrentAsync(cancellationToken));
-        Assert.False(await slots.RedirectAsync(ApiServerPortSwitch.First, cancellationToken));
+        Assert.True(await slots.RedirectAsync(ApiServerPortSwitch.First, Cancellation));
+        Assert.Equal(ApiServerPortSwitch.First, await slots.CurrentAsync(Cancellation));
+        Assert.False(await slots.RedirectAsync(ApiServerPortSwitch.First, Cancellation));
 
-        Assert.True(await slots.RedirectAsync(ApiServerPortSwitch.Second, cancellationToken));
-        Assert.Equal(ApiServerPortSwitch.Second, await slots.CurrentAsync(cancellationToken));
+        Assert.True(await slots.RedirectAsync(ApiServerPortSwitch.Second, Cancellation));
+        Assert.Equal(ApiServerPortSwitch.Second, await slots.CurrentAsync(Cancellation));
 
-        await slots.RemoveAsync(cancellationToken);
-        await slots.RemoveAsync(cancellationToken);
-        Assert.Null(await slots.CurrentAsync(cancellationToken));
+        await slots.RemoveAsync(Cancellation);
+        await slots.RemoveAsync(Cancellation);
+        Assert.Null(await slots.CurrentAsync(Cancellation));
     }
 
     /// <summary>Once the renewal has read the slot, nft answers it only when another has written, or after a second.</summary>
@@ -47,107 +47,92 @@ public sealed class ApiServerSlotsKernelTests : IDisposable
             fi
             exit $code
             """;
-        var cancellationToken = TestContext.Current.CancellationToken;
         var folder = TemporaryFolder.Create();
-        var plain = new ApiServerPortSwitch([.. _network.Enter, "nft"], () => Service, TimeProvider.System);
-        await plain.RedirectAsync(ApiServerPortSwitch.First, cancellationToken);
+        var plain = SwitchFor(Service);
+        await plain.RedirectAsync(ApiServerPortSwitch.First, Cancellation);
         var slots = new ApiServerPortSwitch(
             [.. _network.Enter, "sh", "-c", slowFirstListing, folder.FullName],
             () => Service,
             TimeProvider.System
         );
 
-        var renewal = slots.RenewAsync(leadsService: true, cancellationToken);
+        var renewal = slots.RenewAsync(leadsService: true, Cancellation);
         while (folder.GetDirectories().Length == 0)
-            await Task.Delay(10, cancellationToken);
-        await Task.WhenAll(renewal, slots.RedirectAsync(ApiServerPortSwitch.Second, cancellationToken));
+            await Task.Delay(10, Cancellation);
+        await Task.WhenAll(renewal, slots.RedirectAsync(ApiServerPortSwitch.Second, Cancellation));
 
-        Assert.Equal(ApiServerPortSwitch.Second, await plain.CurrentAsync(cancellationToken));
+        Assert.Equal(ApiServerPortSwitch.Second, await plain.CurrentAsync(Cancellation));
         folder.Delete(recursive: true);
     }
 
     [Fact]
     public async Task RedirectAsync_ToASlot_LocalConnectionsArriveThere()
     {
-        var cancellationToken = TestContext.Current.CancellationToken;
-        var slots = new ApiServerPortSwitch([.. _network.Enter, "nft"], () => Service, TimeProvider.System);
+        var slots = SwitchFor(Service);
         using var first = StartListener(ApiServerPortSwitch.First, "first");
         using var second = StartListener(ApiServerPortSwitch.Second, "second");
 
-        await slots.RedirectAsync(ApiServerPortSwitch.First, cancellationToken);
-        Assert.Equal("first", await ConnectAsync("127.0.0.1", ComponentPorts.ApiServer, cancellationToken));
+        await slots.RedirectAsync(ApiServerPortSwitch.First, Cancellation);
+        Assert.Equal("first", await ConnectAsync("127.0.0.1", ComponentPorts.ApiServer));
 
-        await slots.RedirectAsync(ApiServerPortSwitch.Second, cancellationToken);
-        Assert.Equal("second", await ConnectAsync("127.0.0.1", ComponentPorts.ApiServer, cancellationToken));
+        await slots.RedirectAsync(ApiServerPortSwitch.Second, Cancellation);
+        Assert.Equal("second", await ConnectAsync("127.0.0.1", ComponentPorts.ApiServer));
     }
 
     [Fact]
     public async Task RedirectAsync_NodeWithBothFamilies_BothAddressesLeadThere()
     {
-        var cancellationToken = TestContext.Current.CancellationToken;
-        using var network = Run(["sh", "-c", "ip addr add 10.0.0.1/32 dev lo && ip addr add fd00::1/128 dev lo nodad && echo done"]);
-        Assert.Equal("done", await network.StandardOutput.ReadLineAsync(cancellationToken));
+        _network.Run("ip addr add 10.0.0.1/32 dev lo && ip addr add fd00::1/128 dev lo nodad");
         using var first = StartListener(ApiServerPortSwitch.First, "first");
 
         var route = Service with { Second = IPAddress.Parse("fd00::1") };
-        await new ApiServerPortSwitch([.. _network.Enter, "nft"], () => route, TimeProvider.System).RedirectAsync(
-            ApiServerPortSwitch.First,
-            cancellationToken
-        );
+        await SwitchFor(route).RedirectAsync(ApiServerPortSwitch.First, Cancellation);
 
-        Assert.Equal("first", await ConnectAsync("10.0.0.1", ComponentPorts.ApiServer, cancellationToken));
-        Assert.Equal("first", await ConnectAsync("fd00::1", ComponentPorts.ApiServer, cancellationToken));
+        Assert.Equal("first", await ConnectAsync("10.0.0.1", ComponentPorts.ApiServer));
+        Assert.Equal("first", await ConnectAsync("fd00::1", ComponentPorts.ApiServer));
     }
 
     [Fact]
     public async Task RedirectAsync_VirtualAddress_LeadsThereWhileTheNodeHasIt()
     {
-        var cancellationToken = TestContext.Current.CancellationToken;
-        using var network = Run(["sh", "-c", "ip addr add 10.0.0.1/32 dev lo && ip addr add 10.0.0.10/32 dev lo && echo done"]);
-        Assert.Equal("done", await network.StandardOutput.ReadLineAsync(cancellationToken));
+        _network.Run("ip addr add 10.0.0.1/32 dev lo && ip addr add 10.0.0.10/32 dev lo");
         using var first = StartListener(ApiServerPortSwitch.First, "first");
         var route = Service with { Virtual = [IPAddress.Parse("10.0.0.10"), IPAddress.Parse("10.0.0.11")] };
-        var slots = new ApiServerPortSwitch([.. _network.Enter, "nft"], () => route, TimeProvider.System);
+        var slots = SwitchFor(route);
 
-        await slots.RedirectAsync(ApiServerPortSwitch.First, cancellationToken);
+        await slots.RedirectAsync(ApiServerPortSwitch.First, Cancellation);
 
-        Assert.Equal(ApiServerPortSwitch.First, await slots.CurrentAsync(cancellationToken));
-        Assert.Equal("first", await ConnectAsync("10.0.0.10", ComponentPorts.ApiServer, cancellationToken));
-        Assert.Equal("", await ConnectAsync("10.0.0.11", ComponentPorts.ApiServer, cancellationToken));
+        Assert.Equal(ApiServerPortSwitch.First, await slots.CurrentAsync(Cancellation));
+        Assert.Equal("first", await ConnectAsync("10.0.0.10", ComponentPorts.ApiServer));
+        Assert.Equal("", await ConnectAsync("10.0.0.11", ComponentPorts.ApiServer));
     }
 
     // What kube-proxy does with the service default/kubernetes when it has chosen this very node.
     [Fact]
     public async Task RedirectAsync_BesideKubeProxy_ServiceArrivesThere()
     {
-        var cancellationToken = TestContext.Current.CancellationToken;
         const string proxy =
             "add table ip nat; add chain ip nat OUTPUT { type nat hook output priority -100; }; "
             + "add rule ip nat OUTPUT ip daddr 10.96.0.1 tcp dport 443 dnat to 10.0.0.1:6443";
-        using var network = Run([
-            "sh",
-            "-c",
-            $"ip addr add 10.0.0.1/32 dev lo && ip route add 10.96.0.0/12 dev lo && nft '{proxy}' && echo done",
-        ]);
-        Assert.Equal("done", await network.StandardOutput.ReadLineAsync(cancellationToken));
+        _network.Run($"ip addr add 10.0.0.1/32 dev lo && ip route add 10.96.0.0/12 dev lo && nft '{proxy}'");
         using var second = StartListener(ApiServerPortSwitch.Second, "second");
 
         // An earlier release has led the port there by NAT, without a rule for the service.
         var byNat = NftScript.Redirect(ComponentPorts.ApiServer, ApiServerPortSwitch.Second, null, []);
-        await new NftCli([.. _network.Enter, "nft"], TimeProvider.System).ApplyAsync(byNat, cancellationToken);
-        Assert.Equal("", await ConnectAsync("10.96.0.1", 443, cancellationToken));
+        await _network.Nft.ApplyAsync(byNat, Cancellation);
+        Assert.Equal("", await ConnectAsync("10.96.0.1", 443));
 
-        await new ApiServerPortSwitch([.. _network.Enter, "nft"], () => Service, TimeProvider.System).RenewAsync(
-            leadsService: true,
-            cancellationToken
-        );
+        await SwitchFor(Service).RenewAsync(leadsService: true, Cancellation);
 
-        Assert.Equal("second", await ConnectAsync("10.96.0.1", 443, cancellationToken));
-        Assert.Equal("second", await ConnectAsync("10.0.0.1", ComponentPorts.ApiServer, cancellationToken));
-        Assert.Equal("second", await ConnectAsync("127.0.0.1", ComponentPorts.ApiServer, cancellationToken));
+        Assert.Equal("second", await ConnectAsync("10.96.0.1", 443));
+        Assert.Equal("second", await ConnectAsync("10.0.0.1", ComponentPorts.ApiServer));
+        Assert.Equal("second", await ConnectAsync("127.0.0.1", ComponentPorts.ApiServer));
     }
 
     public void Dispose() => _network.Dispose();
+
+    private ApiServerPortSwitch SwitchFor(KubernetesServiceRoute route) =>
+        new([.. _network.Enter, "nft"], () => route, TimeProvider.System);
 
     private Listener StartListener(int port, string answer)
     {
@@ -159,11 +144,11 @@ public sealed class ApiServerSlotsKernelTests : IDisposable
         return new Listener(process);
     }
 
-    private async Task<string> ConnectAsync(string address, int port, CancellationToken cancellationToken)
+    private async Task<string> ConnectAsync(string address, int port)
     {
         var code = $"import socket\ns=socket.create_connection(('{address}',{port}),5)\nprint(s.recv(64).decode())";
         using var process = Run(["python3", "-c", code]);
-        return (await process.StandardOutput.ReadToEndAsync(cancellationToken)).Trim();
+        return (await process.StandardOutput.ReadToEndAsync(Cancellation)).Trim();
     }
 
     private Process Run(IReadOnlyList<string> command)

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Net;
-using Cpctl.Agent.Nftables;
 using Cpctl.Agent.Slots;
 using Cpctl.Agent.Tests.Nftables;
 
@@ -62,9 +61,9 @@ public sealed class PortRewriteKernelTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        await ShellAsync(_node, $"ip link add eth0 type veth peer name eth0 netns {_client.ProcessId}");
-        await ShellAsync(_node, $"{Up("eth0", "10.0.0.1", "fd00::1")}; {Via("10.0.0.2", "fd00::2")}");
-        await ShellAsync(_client, $"{Up("eth0", "10.0.0.2", "fd00::2")}; {Via("10.0.0.1", "fd00::1")}");
+        _node.Run($"ip link add eth0 type veth peer name eth0 netns {_client.ProcessId}");
+        _node.Run($"{Up("eth0", "10.0.0.1", "fd00::1")}; {Via("10.0.0.2", "fd00::2")}");
+        _client.Run($"{Up("eth0", "10.0.0.2", "fd00::2")}; {Via("10.0.0.1", "fd00::1")}");
         Assert.Equal("listening", await Start(_node, "python3", "-c", Servers).StandardOutput.ReadLineAsync(Cancellation));
     }
 
@@ -172,14 +171,13 @@ public sealed class PortRewriteKernelTests : IAsyncLifetime
     public async Task Redirect_PathHasASmallerMtu_LongAnswerArrives(string address)
     {
         using var far = NetworkNamespace.Create();
-        await ShellAsync(
-            _client,
+        _client.Run(
             $"ip link add eth1 mtu 1300 type veth peer name eth0 netns {far.ProcessId}; {Up("eth1", "10.1.0.1", "fd01::1")}; "
                 + "echo 1 > /proc/sys/net/ipv4/ip_forward; echo 1 > /proc/sys/net/ipv6/conf/all/forwarding"
         );
-        await ShellAsync(far, $"{Up("eth0", "10.1.0.2", "fd01::2")}; {Via("10.1.0.1", "fd01::1")}");
+        far.Run($"{Up("eth0", "10.1.0.2", "fd01::2")}; {Via("10.1.0.1", "fd01::1")}");
         await Slots.RedirectAsync(6445, Cancellation);
-        await ShellAsync(_node, "echo 0 > /proc/sys/net/netfilter/nf_conntrack_checksum");
+        _node.Run("echo 0 > /proc/sys/net/netfilter/nf_conntrack_checksum");
 
         Assert.Equal("6445", await AskAsync(Connect(far, address)));
     }
@@ -215,14 +213,7 @@ public sealed class PortRewriteKernelTests : IAsyncLifetime
     private Process Connect(NetworkNamespace from, string address, int port = 6443, string seconds = "60") =>
         Start(from, "python3", "-c", Client, address, $"{port}", seconds);
 
-    private Task NftAsync(string script) => new NftCli([.. _node.Enter, "nft"], TimeProvider.System).ApplyAsync(script, Cancellation);
-
-    private async Task ShellAsync(NetworkNamespace network, string script)
-    {
-        var shell = Start(network, "sh", "-ec", script);
-        await shell.WaitForExitAsync(Cancellation);
-        Assert.Equal(0, shell.ExitCode);
-    }
+    private Task NftAsync(string script) => _node.Nft.ApplyAsync(script, Cancellation);
 
     private Process Start(NetworkNamespace network, params string[] command)
     {

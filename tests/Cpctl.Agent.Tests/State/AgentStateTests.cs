@@ -1,12 +1,20 @@
 using Cpctl.Agent.State;
 using Cpctl.Etcd.Membership;
 using Cpctl.NodeLocal;
+using Cpctl.NodeLocal.Tests;
 
 namespace Cpctl.Agent.Tests.State;
 
 [Trait("Category", "Unit")]
 public sealed class AgentStateTests
 {
+    private static readonly AgentState SecondFailed = new()
+    {
+        Desired = 2,
+        LastGood = 1,
+        Failed = 2,
+    };
+
     [Theory]
     [InlineData(null, null, null, null, null, null)]
     [InlineData(1L, null, null, null, null, 1L)]
@@ -58,12 +66,10 @@ public sealed class AgentStateTests
     [Fact]
     public void Load_AFileOfAnEarlierRelease_HasInitialValuesForWhatItLacks()
     {
-        var root = TemporaryFolder.Create();
-        var paths = new NodePaths(root.FullName);
-        AtomicFile.Write(paths.AgentStateFile, """{"desired":2}""", FileModes.Secret);
+        using var node = new TemporaryNode();
+        AtomicFile.Write(node.Paths.AgentStateFile, """{"desired":2}""", FileModes.Secret);
 
-        var state = AgentState.Load(paths);
-        root.Delete(recursive: true);
+        var state = AgentState.Load(node.Paths);
 
         Assert.Equal(1, state.Epoch);
         Assert.Empty(state.EtcdEndpoints);
@@ -72,12 +78,7 @@ public sealed class AgentStateTests
     [Fact]
     public void Committed_AnotherRevision_RemembersTheOneBefore()
     {
-        var state = new AgentState
-        {
-            Desired = 3,
-            LastGood = 1,
-            Failed = 2,
-        }.Committed(3);
+        var state = (SecondFailed with { Desired = 3 }).Committed(3);
 
         Assert.Equal(1, state.Previous);
         Assert.True(state.IsUnconfirmed);
@@ -109,13 +110,7 @@ public sealed class AgentStateTests
     [Fact]
     public void Committed_TheRevisionAskedFor_ForgetsTheFailure()
     {
-        var state = new AgentState
-        {
-            Desired = 3,
-            LastGood = 1,
-            Failed = 2,
-            FailureReason = "bad",
-        };
+        var state = SecondFailed with { Desired = 3, FailureReason = "bad" };
 
         Assert.Null(state.Committed(3).Failed);
         Assert.Null(state.Committed(3).FailureReason);
@@ -124,13 +119,7 @@ public sealed class AgentStateTests
     [Fact]
     public void Committed_AnotherRevision_KeepsTheFailure()
     {
-        var state = new AgentState
-        {
-            Desired = 2,
-            LastGood = null,
-            Failed = 2,
-            FailureReason = "bad",
-        };
+        var state = SecondFailed with { LastGood = null, FailureReason = "bad" };
 
         Assert.Equal(2, state.Committed(1).Failed);
     }

@@ -1,4 +1,5 @@
 using Cpctl.Agent.State;
+using Cpctl.Agent.Tests.Simulated;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.KubeClient;
 using Cpctl.NodeLocal;
@@ -20,22 +21,19 @@ public sealed class SignedRevisionTests : IDisposable
     private static readonly PkiSettings Settings = PkiSettings.From(TestSpecs.Spec(), TestSpecs.Node.Endpoint);
     private static readonly SignerSet Signers = SignerSet.Create(Settings, TimeProvider.System);
     private static readonly CaKeyPair Later = NewAuthority();
-    private static readonly Revision First = Revision.After(null, RevisionRenderer.Render(TestSpecs.Spec(), TestSpecs.Facts));
+    private static readonly Revision First = Simulation.First;
 
     /// <summary>A revision that no operator rendered. None of this class's edits produces the same content.</summary>
     private static readonly Revision Forged = Revision.After(null, RevisionRenderer.Render(Changed("99h"), TestSpecs.Facts));
 
-    private readonly DirectoryInfo _root = TemporaryFolder.Create();
-    private readonly NodePaths _paths;
+    private readonly NodePaths _paths = new(TemporaryFolder.Create().FullName);
     private readonly FakeCluster _cluster;
 
-    public SignedRevisionTests()
-    {
-        _paths = new NodePaths(_root.FullName);
-        _cluster = new(TestSpecs.Spec()) { Disk = _paths, Signers = Signers };
-    }
+    public SignedRevisionTests() => _cluster = new(TestSpecs.Spec()) { Disk = _paths, Signers = Signers };
 
-    public void Dispose() => _root.Delete(recursive: true);
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    public void Dispose() => Directory.Delete(_paths.Root, recursive: true);
 
     [Fact]
     public void Verdict_SignedByThisCluster_IsGenuine() =>
@@ -108,7 +106,7 @@ public sealed class SignedRevisionTests : IDisposable
 
         Assert.Equal([1L, 2L], _cluster.Revisions().Select(revision => revision.Number));
         Assert.Equal(2, RevisionSecret.ReadVerified(Secret(2), Signers).Number);
-        var told = await _cluster.Kubernetes.ListAsync(ResourceTypes.Events, null, null, TestContext.Current.CancellationToken);
+        var told = await _cluster.Kubernetes.ListAsync(ResourceTypes.Events, null, null, Cancellation);
         Assert.Contains(told.Items, one =>
             one.Reason == "RevisionRefused" && one.Message!.Contains($"revision-{number}", StringComparison.Ordinal)
         );
@@ -132,11 +130,7 @@ public sealed class SignedRevisionTests : IDisposable
     [Fact]
     public async Task Reconcile_UnsignedOneOfAnEarlierRelease_IsSignedWhenItLiesOnTheDisk()
     {
-        await _cluster.Kubernetes.TryCreateAsync(
-            ResourceTypes.Secrets,
-            RevisionSecret.Of(First, signers: null),
-            TestContext.Current.CancellationToken
-        );
+        await _cluster.Kubernetes.TryCreateAsync(ResourceTypes.Secrets, RevisionSecret.Of(First, signers: null), Cancellation);
         Stage();
 
         await _cluster.ReconcileRevisionsAsync();
@@ -158,7 +152,6 @@ public sealed class SignedRevisionTests : IDisposable
                 async happenings =>
                 {
                     var cluster = new FakeCluster(TestSpecs.Spec()) { Signers = Signers };
-                    var rendered = new HashSet<string>(StringComparer.Ordinal);
                     var edits = 0;
                     SignerSet before = Signers;
                     foreach (var happening in happenings)
@@ -232,19 +225,14 @@ public sealed class SignedRevisionTests : IDisposable
         await cluster.Kubernetes.TryCreateAsync(
             ResourceTypes.Secrets,
             RevisionSecret.Of(Forged with { Number = number }, signers: null),
-            TestContext.Current.CancellationToken
+            Cancellation
         );
 
     private static async Task<IReadOnlyList<Secret>> SecretsAsync(FakeCluster cluster) =>
         [
-            .. (
-                await cluster.Kubernetes.ListAsync(
-                    ResourceTypes.Secrets,
-                    RevisionSecret.Namespace,
-                    null,
-                    TestContext.Current.CancellationToken
-                )
-            ).Items.Where(secret => RevisionSecret.NumberOf(secret) is not null),
+            .. (await cluster.Kubernetes.ListAsync(ResourceTypes.Secrets, RevisionSecret.Namespace, null, Cancellation)).Items.Where(
+                secret => RevisionSecret.NumberOf(secret) is not null
+            ),
         ];
 
     private Task ForgeAsync(long number) => ForgeAsync(_cluster, number);

@@ -3,6 +3,7 @@ using Cpctl.Agent.Tests.Simulated;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.NodeLocal;
+using Cpctl.StaticPods.Rendering;
 using Cpctl.TestSupport;
 
 namespace Cpctl.Agent.Tests.State;
@@ -10,10 +11,14 @@ namespace Cpctl.Agent.Tests.State;
 [Trait("Category", "Unit")]
 public sealed class StagedRevisionStoreTests : IDisposable
 {
-    private readonly DirectoryInfo _root = TemporaryFolder.Create();
-    private readonly NodePaths _paths;
+    private static readonly Revision ControllerManagerChanged = Simulation.Next(Simulation.First, spec =>
+        spec with
+        {
+            ControllerManager = new() { ExtraArgs = new Dictionary<string, string> { ["v"] = "2" } },
+        }
+    );
 
-    public StagedRevisionStoreTests() => _paths = new NodePaths(_root.FullName);
+    private readonly NodePaths _paths = new(TemporaryFolder.Create().FullName);
 
     [Fact]
     public void TryLoad_NotStaged_IsNone() => Assert.Null(Fresh().TryLoad(1));
@@ -43,14 +48,8 @@ public sealed class StagedRevisionStoreTests : IDisposable
         File.AppendAllText(manifest, "# as another version of this program filled it in\n");
         var index = Path.Combine(_paths.Revision(1), "staged.json");
         File.WriteAllText(index, File.ReadAllText(index).Replace("\"hashes\"", "\"unknownToThatVersion\"", StringComparison.Ordinal));
-        var next = Simulation.Next(Simulation.First, spec =>
-            spec with
-            {
-                ControllerManager = new() { ExtraArgs = new Dictionary<string, string> { ["v"] = "2" } },
-            }
-        );
 
-        Fresh().Stage(next, 6445, previous: 1);
+        Fresh().Stage(ControllerManagerChanged, 6445, previous: 1);
 
         var target = Fresh().TryLoad(2)!;
         Assert.Equal(6444, target.Slot);
@@ -90,15 +89,9 @@ public sealed class StagedRevisionStoreTests : IDisposable
     public void Stage_NodeHasMovedSince_KeepsNothingOfItsOldAddress()
     {
         Fresh().Stage(Simulation.First, 6444, previous: null);
-        var next = Simulation.Next(Simulation.First, spec =>
-            spec with
-            {
-                ControllerManager = new() { ExtraArgs = new Dictionary<string, string> { ["v"] = "2" } },
-            }
-        );
         var moved = new StagedRevisionStore(_paths, TestSpecs.Node with { Ip = "10.9.9.9" });
 
-        moved.Stage(next, 6445, previous: 1);
+        moved.Stage(ControllerManagerChanged, 6445, previous: 1);
 
         Assert.Contains(
             "--advertise-address=10.9.9.9",
@@ -155,7 +148,7 @@ public sealed class StagedRevisionStoreTests : IDisposable
         Assert.Equal([2, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14], left);
     }
 
-    public void Dispose() => _root.Delete(recursive: true);
+    public void Dispose() => Directory.Delete(_paths.Root, recursive: true);
 
     private StagedRevisionStore Fresh() => new(_paths, TestSpecs.Node);
 }

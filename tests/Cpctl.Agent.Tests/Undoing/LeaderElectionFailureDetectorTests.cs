@@ -8,30 +8,25 @@ public sealed class LeaderElectionFailureDetectorTests
 {
     private static readonly TimeSpan WaitLimit = TimeSpan.FromMinutes(5);
 
+    private readonly LeaderElectionFailureDetector _sut = new(WaitLimit);
+
     [Fact]
     public void Look_NobodyRenewsForFiveMinutes_NobodyLeads()
     {
-        var trial = new LeaderElectionFailureDetector(WaitLimit);
-
-        Assert.Equal(LeaderElectionHealth.Open, trial.Observe(OperatorLeaseObservation.Silent, WaitLimit - TimeSpan.FromSeconds(1)));
-        Assert.Equal(LeaderElectionHealth.NobodyLeads, trial.Observe(OperatorLeaseObservation.Silent, TimeSpan.FromSeconds(1)));
+        Assert.Equal(LeaderElectionHealth.Open, _sut.Observe(OperatorLeaseObservation.Silent, WaitLimit - TimeSpan.FromSeconds(1)));
+        Assert.Equal(LeaderElectionHealth.NobodyLeads, _sut.Observe(OperatorLeaseObservation.Silent, TimeSpan.FromSeconds(1)));
     }
 
     [Fact]
     public void Look_RenewedWhileTheOldServerDrains_SaysNothing()
     {
-        var trial = new LeaderElectionFailureDetector(WaitLimit);
-
-        Assert.Equal(LeaderElectionHealth.Open, trial.Observe(OperatorLeaseObservation.Renewed, TimeSpan.FromMinutes(1)));
-        Assert.Equal(LeaderElectionHealth.NobodyLeads, trial.Observe(OperatorLeaseObservation.Silent, WaitLimit));
+        Assert.Equal(LeaderElectionHealth.Open, _sut.Observe(OperatorLeaseObservation.Renewed, TimeSpan.FromMinutes(1)));
+        Assert.Equal(LeaderElectionHealth.NobodyLeads, _sut.Observe(OperatorLeaseObservation.Silent, WaitLimit));
     }
 
     [Fact]
     public void Look_RenewedLater_Leads() =>
-        Assert.Equal(
-            LeaderElectionHealth.Leads,
-            new LeaderElectionFailureDetector(WaitLimit).Observe(OperatorLeaseObservation.Renewed, LeaderElectionFailureDetector.Draining)
-        );
+        Assert.Equal(LeaderElectionHealth.Leads, _sut.Observe(OperatorLeaseObservation.Renewed, LeaderElectionFailureDetector.Draining));
 
     [Fact]
     public void Look_ApiSaysNothing_NeverDecides() =>

@@ -44,8 +44,7 @@ public sealed class RevisionReverterTests : IDisposable
         Assert.Equal(2, _node.Report!.Node.Status!.FailedRevision);
         Assert.Empty(_node.Node.Violations);
 
-        _node.Offer(Simulation.Next(ServerChanged, spec => spec with { ApiServer = new ApiServerSpec { EventTTL = "2h" } }));
-        await _node.ConvergeAsync();
+        await _node.RollOutAsync(Simulation.Next(ServerChanged, spec => spec with { ApiServer = new ApiServerSpec { EventTTL = "2h" } }));
 
         Assert.Equal(3, _node.State.LastGood);
         Assert.Empty(_node.Node.Violations);
@@ -104,7 +103,7 @@ public sealed class RevisionReverterTests : IDisposable
     {
         var memory = await WatchedAsync();
 
-        await PassAsync(memory, minutes: 6, _ => { });
+        await PassAsync(memory, minutes: 6);
 
         Assert.Equal((1L, 2L), (memory.State.LastGood, memory.State.Failed));
     }
@@ -114,10 +113,10 @@ public sealed class RevisionReverterTests : IDisposable
     {
         var memory = await WatchedAsync();
 
-        await PassAsync(memory, minutes: 6, _ => { }, rank: 1);
+        await PassAsync(memory, minutes: 6, rank: 1);
         Assert.Equal(2, memory.State.LastGood);
 
-        await PassAsync(memory, minutes: 9, _ => { }, rank: 1);
+        await PassAsync(memory, minutes: 9, rank: 1);
         Assert.Equal(1, memory.State.LastGood);
     }
 
@@ -129,7 +128,7 @@ public sealed class RevisionReverterTests : IDisposable
         await PassAsync(memory, minutes: 3, Renew);
         Assert.False(memory.State.IsUnconfirmed);
 
-        await PassAsync(memory, minutes: 60, _ => { });
+        await PassAsync(memory, minutes: 60);
         Assert.Equal(2, memory.State.LastGood);
     }
 
@@ -141,7 +140,7 @@ public sealed class RevisionReverterTests : IDisposable
         var memory = await WatchedAsync();
         _api.Refuse = (_, _) => new KubernetesApiException(status, "", "no");
 
-        await PassAsync(memory, minutes: 60, _ => { });
+        await PassAsync(memory, minutes: 60);
 
         Assert.Equal(2, memory.State.LastGood);
     }
@@ -152,7 +151,7 @@ public sealed class RevisionReverterTests : IDisposable
         var memory = await WatchedAsync();
         _takesReports = false;
 
-        await PassAsync(memory, minutes: 60, _ => { });
+        await PassAsync(memory, minutes: 60);
 
         Assert.Equal(2, memory.State.LastGood);
     }
@@ -160,8 +159,7 @@ public sealed class RevisionReverterTests : IDisposable
     private async Task WithSecondRevisionAsync(Revision second)
     {
         await _node.AfterFirstRevisionAsync();
-        _node.Offer(second);
-        await _node.ConvergeAsync();
+        await _node.RollOutAsync(second);
         Assert.Equal(2, _node.State.LastGood);
     }
 
@@ -172,13 +170,13 @@ public sealed class RevisionReverterTests : IDisposable
         return new AgentStateStore(_node.Paths);
     }
 
-    private async Task PassAsync(AgentStateStore memory, int minutes, Action<int> eachLook, int rank = 0)
+    private async Task PassAsync(AgentStateStore memory, int minutes, Action<int>? eachLook = null, int rank = 0)
     {
         var undo = new RevisionReverter(memory, new StagedRevisionStore(_node.Paths, TestSpecs.Node));
         var watch = new OperatorLeaseWatchdog(_api, memory, undo, () => rank, () => _takesReports, () => { }, _time, NullLogger.Instance);
         for (var check = 0; check <= minutes * 4; check++)
         {
-            eachLook(check);
+            eachLook?.Invoke(check);
             await watch.CheckAsync(TestContext.Current.CancellationToken);
             _time.Advance(TimeSpan.FromSeconds(15));
         }

@@ -47,8 +47,7 @@ public sealed class AddressHolderTests
     [InlineData(nameof(SimulatedHolder.StandsStill), 8)]
     public void Run_HolderFails_AnotherHasTheAddressInTime(string fault, int seconds)
     {
-        Pass(TimeSpan.FromSeconds(5));
-        var first = Holder!;
+        var first = Elect();
         Fail(first, fault, isFailing: true);
 
         Pass(TimeSpan.FromSeconds(seconds));
@@ -63,8 +62,7 @@ public sealed class AddressHolderTests
     [Fact]
     public void Run_HolderShutsDown_KeepsTheAddressWhileItsServerListensAndMovesItBeforeTcpRepeats()
     {
-        Pass(TimeSpan.FromSeconds(5));
-        var first = Holder!;
+        var first = Elect();
         (first.IsDraining, first.HasReadyServer) = (true, false);
         Keeps(first, TimeSpan.FromSeconds(5));
 
@@ -78,8 +76,7 @@ public sealed class AddressHolderTests
     [Fact]
     public async Task EndAsync_OfTheHolder_AnotherHasTheAddressAtOnce()
     {
-        Pass(TimeSpan.FromSeconds(5));
-        var first = Holder!;
+        var first = Elect();
 
         await first.EndAsync();
         first.StandsStill = true;
@@ -105,8 +102,7 @@ public sealed class AddressHolderTests
     [Fact]
     public void Run_AnotherMachineTakesTheAddressLater_TheHolderKeepsItAndSaysSoOnce()
     {
-        Pass(TimeSpan.FromSeconds(5));
-        var holder = Holder!;
+        var holder = Elect();
 
         holder.Problem = "another machine has 10.0.0.10: its MAC address is 02:00:00:00:00:01";
         Keeps(holder, TimeSpan.FromMinutes(1));
@@ -121,8 +117,7 @@ public sealed class AddressHolderTests
     [Fact]
     public void Run_EtcdIsFullAndGetsRoomAgain_TheHolderKeepsTheAddress()
     {
-        Pass(TimeSpan.FromSeconds(5));
-        var holder = Holder!;
+        var holder = Elect();
 
         _etcd.IsFull = true;
         Keeps(holder, TimeSpan.FromMinutes(1));
@@ -135,8 +130,7 @@ public sealed class AddressHolderTests
     [Fact]
     public void Run_NoApiServerIsReady_TheHolderKeepsTheAddressUntilOneIs()
     {
-        Pass(TimeSpan.FromSeconds(5));
-        var holder = Holder!;
+        var holder = Elect();
         foreach (var node in _nodes)
             node.HasReadyServer = false;
 
@@ -211,6 +205,12 @@ public sealed class AddressHolderTests
     }
 
     private SimulatedHolder? Holder => _nodes.SingleOrDefault(node => node.HasAddress);
+
+    private SimulatedHolder Elect()
+    {
+        Pass(TimeSpan.FromSeconds(5));
+        return Holder!;
+    }
 
     private void Keeps(SimulatedHolder holder, TimeSpan duration)
     {
