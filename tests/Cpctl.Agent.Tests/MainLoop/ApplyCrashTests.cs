@@ -9,7 +9,7 @@ namespace Cpctl.Agent.Tests.MainLoop;
 public sealed class ApplyCrashTests
 {
     private static readonly Revision ApiServerChanged = Simulation.Next(
-        Simulation.EverythingChanged,
+        SecondRevision.EverythingChanged,
         spec => spec with { Version = "v1.21.1", Etcd = spec.Etcd with { SnapshotCount = 5000 } },
         "registry.example/cpctl:0.2.0"
     );
@@ -45,7 +45,7 @@ public sealed class ApplyCrashTests
         ForAnyKillsAsync(async kills =>
         {
             using var node = await new Simulation().AfterFirstRevisionAsync();
-            node.Offer(Simulation.EverythingChanged);
+            node.Offer(SecondRevision.EverythingChanged);
             await RunAsync(node, kills);
             AssertRunsUnharmed(node, revision: 2);
         });
@@ -56,7 +56,7 @@ public sealed class ApplyCrashTests
             async kills =>
             {
                 using var node = await new Simulation().AfterFirstRevisionAsync();
-                node.Offer(Simulation.EverythingChanged);
+                node.Offer(SecondRevision.EverythingChanged);
                 await InterruptAsync(node, kills);
                 node.Offer(ApiServerChanged);
                 await RunAsync(node, kills);
@@ -74,7 +74,7 @@ public sealed class ApplyCrashTests
                 async reboots =>
                 {
                     using var node = await new Simulation().AfterFirstRevisionAsync();
-                    node.Offer(Simulation.EverythingChanged);
+                    node.Offer(SecondRevision.EverythingChanged);
                     foreach (var turns in reboots)
                     {
                         await node.TurnsAsync(turns);
@@ -97,7 +97,7 @@ public sealed class ApplyCrashTests
                 {
                     using var node = await new Simulation().AfterFirstRevisionAsync();
                     (broken == "etcd-r2" ? node.Node.Crashing : node.Node.Broken).Add(broken);
-                    node.Offer(Simulation.EverythingChanged);
+                    node.Offer(SecondRevision.EverythingChanged);
                     await InterruptAsync(node, kills);
                     await node.UntilAsync(() => node.State.Failed == 2, limit: 6000);
                     await node.ConvergeAsync();

@@ -39,7 +39,7 @@ public sealed class ApplySimulationTests : IDisposable
     public async Task NewRevision_ApiServerChanged_ComesUpBesideTheOldOne()
     {
         await _node.AfterFirstRevisionAsync();
-        _node.Offer(Simulation.ApiServerChanged);
+        _node.Offer(SecondRevision.ApiServerChanged);
 
         await _node.ConvergeAsync();
 
@@ -55,7 +55,7 @@ public sealed class ApplySimulationTests : IDisposable
         await _node.AfterFirstRevisionAsync();
         _node.Node.Etcd.IsLeader = true;
         var from = _node.Steps.Count;
-        _node.Offer(Simulation.EverythingChanged);
+        _node.Offer(SecondRevision.EverythingChanged);
 
         await _node.ConvergeAsync();
 
@@ -93,7 +93,7 @@ public sealed class ApplySimulationTests : IDisposable
     {
         await _node.AfterFirstRevisionAsync();
         _node.Node.Etcd.GateIsShut = true;
-        _node.Offer(Simulation.EverythingChanged);
+        _node.Offer(SecondRevision.EverythingChanged);
 
         await _node.TurnsAsync(500);
 
@@ -114,7 +114,7 @@ public sealed class ApplySimulationTests : IDisposable
     public async Task NewRevision_ComponentNeverGetsHealthy_FallsBackAndSaysWhy(string pod)
     {
         await _node.AfterFirstRevisionAsync();
-        _node.Offer(Simulation.EverythingChanged);
+        _node.Offer(SecondRevision.EverythingChanged);
         await _node.UntilAsync(() => File.Exists(_node.Paths.Revision(2) + "/staged.json"));
         (pod == "etcd-r2" ? _node.Node.Crashing : _node.Node.Broken).Add(pod);
 
@@ -142,7 +142,7 @@ public sealed class ApplySimulationTests : IDisposable
             _node.Paths.At("var/log/pods/kube-apiserver-r2.log"),
             "2026-01-01T00:00:00Z stderr F unknown flag: --nonsense\n"
         );
-        _node.Offer(Simulation.ApiServerChanged);
+        _node.Offer(SecondRevision.ApiServerChanged);
 
         await _node.UntilAsync(() => _node.State.Failed == 2);
 
@@ -169,7 +169,7 @@ public sealed class ApplySimulationTests : IDisposable
         await FailAsync();
         _node.Node.Broken.Clear();
         Assert.Equal(2, _node.Report!.Node.Status!.FailedRevision);
-        _node.Offer(Simulation.ApiServerChanged, retry: 1);
+        _node.Offer(SecondRevision.ApiServerChanged, retry: 1);
 
         // While it is tried again it has not failed: the operator must not take the old failure for a new one.
         await _node.TurnAsync();
@@ -185,11 +185,11 @@ public sealed class ApplySimulationTests : IDisposable
     {
         await _node.AfterFirstRevisionAsync();
         _node.Node.Crashing.Add("kube-apiserver-r2");
-        _node.Offer(Simulation.ApiServerChanged);
+        _node.Offer(SecondRevision.ApiServerChanged);
         await _node.UntilFallenBackAsync(from: 2);
         _node.Node.Crashing.Clear();
 
-        await _node.RollOutAsync(Simulation.ApiServerChanged, retry: 1);
+        await _node.RollOutAsync(SecondRevision.ApiServerChanged, retry: 1);
 
         Assert.Equal(2, _node.State.LastGood);
         Assert.Equal(0, _node.Node.Pods.Single(pod => pod.Name == "kube-apiserver-r2").Attempt);
@@ -201,7 +201,7 @@ public sealed class ApplySimulationTests : IDisposable
     {
         await FailAsync();
         _node.Offer(
-            Simulation.Next(Simulation.ApiServerChanged, spec => spec with { ApiServer = spec.ApiServer with { EventTTL = "3h" } })
+            Simulation.Next(SecondRevision.ApiServerChanged, spec => spec with { ApiServer = spec.ApiServer with { EventTTL = "3h" } })
         );
 
         await _node.ConvergeAsync();
@@ -301,7 +301,7 @@ public sealed class ApplySimulationTests : IDisposable
     {
         await _node.AfterFirstRevisionAsync();
         _node.Node.Broken.Add("kube-apiserver-r2");
-        _node.Offer(Simulation.ApiServerChanged);
+        _node.Offer(SecondRevision.ApiServerChanged);
         await _node.UntilFallenBackAsync(from: 2);
     }
 }

@@ -32,7 +32,7 @@ public sealed class FirstRevisionSimulationTests : IDisposable
     [Fact]
     public async Task FirstRevision_AnotherApiServerIsWantedBeforeTheCommit_LeavesTheTemporaryEtcdAndCommitsThatOne()
     {
-        _node.AfterBootstrap().Offer(Simulation.ApiServerChanged);
+        _node.AfterBootstrap().Offer(SecondRevision.ApiServerChanged);
 
         await _node.ConvergeAsync();
 

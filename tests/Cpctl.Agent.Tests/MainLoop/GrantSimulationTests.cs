@@ -19,7 +19,7 @@ public sealed class GrantSimulationTests : IDisposable
     {
         _node.Gate.Grant(Other);
         await _node.AfterFirstRevisionAsync();
-        _node.Offer(Simulation.EtcdChanged);
+        _node.Offer(SecondRevision.EtcdChanged);
 
         await _node.ConvergeAsync();
         Assert.Equal((1, AgentPhases.Ready), (_node.State.LastGood, _node.Report!.Node.Status!.Phase));
@@ -33,7 +33,7 @@ public sealed class GrantSimulationTests : IDisposable
     public async Task Revision_WhoseGrantIsLostAfterItBegan_StopsNoEtcd()
     {
         await _node.AfterFirstRevisionAsync();
-        _node.Offer(Simulation.EtcdChanged);
+        _node.Offer(SecondRevision.EtcdChanged);
         await _node.TurnAsync();
         _node.Gate.Grant(Other);
 
@@ -69,7 +69,7 @@ public sealed class GrantSimulationTests : IDisposable
     public async Task Fallback_ThatRestartsAHealthyEtcd_WaitsForOtherWorkButNotForAWrite(bool refusesWrites)
     {
         await _node.AfterFirstRevisionAsync();
-        _node.Offer(Simulation.EtcdChanged);
+        _node.Offer(SecondRevision.EtcdChanged);
         await _node.UntilAsync(() => _node.Node.Etcd.Owner == "etcd-r2");
         _node.Node.Broken.Add("kube-scheduler");
         await _node.UntilAsync(() => _node.State.Failed == 2);

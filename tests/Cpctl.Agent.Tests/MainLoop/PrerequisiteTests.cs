@@ -16,8 +16,8 @@ public sealed class PrerequisiteTests : IDisposable
 
     private static readonly Dictionary<string, Revision> Changes = new(StringComparer.Ordinal)
     {
-        ["api"] = Simulation.ApiServerChanged,
-        ["etcd"] = Simulation.EtcdChanged,
+        ["api"] = SecondRevision.ApiServerChanged,
+        ["etcd"] = SecondRevision.EtcdChanged,
         ["agent"] = Simulation.Next(Simulation.First, spec => spec, "example.org/cpctl:next"),
         ["scheduler"] = Next(spec => Scheduler(spec, "2")),
         ["kubelet"] = Next(spec => Kubelet(spec, """{"serializeImagePulls": false}""")),

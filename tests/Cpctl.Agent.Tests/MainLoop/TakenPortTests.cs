@@ -23,7 +23,7 @@ public sealed class TakenPortTests : IDisposable
     {
         await _node.AfterFirstRevisionAsync();
         Listen((Everywhere, 6444), (Everywhere, 6445));
-        _node.Offer(Simulation.ApiServerChanged);
+        _node.Offer(SecondRevision.ApiServerChanged);
         await _node.TurnsAsync(400);
 
         Assert.Equal((6444, 1, null), (_node.Node.Slots.Current, _node.State.LastGood, _node.State.Failed));

@@ -12,7 +12,7 @@ public sealed class NodeEventsTests
     public async Task Apply_NewRevision_TellsEachComponentAndTheCommit()
     {
         using var simulation = await new Simulation().AfterFirstRevisionAsync();
-        await simulation.RollOutAsync(Simulation.ApiServerChanged);
+        await simulation.RollOutAsync(SecondRevision.ApiServerChanged);
 
         var told = await ToldAsync(simulation);
 
@@ -27,7 +27,7 @@ public sealed class NodeEventsTests
     {
         using var simulation = await new Simulation().AfterFirstRevisionAsync();
         simulation.Node.Etcd.GateIsShut = true;
-        simulation.Offer(Simulation.EtcdChanged);
+        simulation.Offer(SecondRevision.EtcdChanged);
         await simulation.TurnsAsync(200);
 
         var waits = (await ToldAsync(simulation)).Where(one => one.Reason == "GateWaits").ToArray();

@@ -97,18 +97,6 @@ internal sealed class Simulation : IDisposable
 
     public static Revision First { get; } = Revision.After(null, RevisionRenderer.Render(TestSpecs.Spec(), TestSpecs.Facts));
 
-    public static Revision ApiServerChanged { get; } =
-        Next(First, spec => spec with { ApiServer = spec.ApiServer with { EventTTL = "2h" } });
-
-    public static Revision EtcdChanged { get; } = Next(First, spec => spec with { Etcd = spec.Etcd with { SnapshotCount = 5000 } });
-
-    public static Revision EverythingChanged { get; } =
-        Next(
-            First,
-            spec => spec with { Version = "v1.21.0", Etcd = spec.Etcd with { SnapshotCount = 5000 } },
-            "registry.example/cpctl:0.2.0"
-        );
-
     /// <summary>A revision after <paramref name="previous"/> in which everything <paramref name="change"/> touches differs.</summary>
     public static Revision Next(Revision previous, Func<ControlPlaneSpec, ControlPlaneSpec> change, string? image = null) =>
         Revision.After(
