@@ -1,3 +1,5 @@
+using Cpctl.DevCluster.Processes;
+
 namespace Cpctl.EndToEnd.Tests;
 
 /// <summary>Waits on a condition of a real cluster.</summary>
@@ -22,6 +24,24 @@ internal static class Eventually
         }
     }
 
+    /// <summary>Repeats an action while it throws because a command or an API request has failed.</summary>
+    public static Task RetryAsync(string what, TimeSpan limit, Func<Task> action) => HoldsAsync(what, limit, async () =>
+        {
+            await action();
+            return null;
+        });
+
+    public static Task ExitsWithZeroAsync(string what, TimeSpan limit, Func<Task<CommandResult>> run) =>
+        HoldsAsync(what, limit, async () => await run() is { ExitCode: not 0 } result ? result.Output + result.Error : null);
+
+    public static Task EqualsAsync(string what, TimeSpan limit, string expected, Func<Task<string>> read) =>
+        HoldsAsync(what, limit, async () => await read() is var found && found == expected ? null : found);
+
+    public static Task IsEmptyAsync(string what, TimeSpan limit, Func<Task<string>> read) => EqualsAsync(what, limit, "", read);
+
+    public static Task ContainsAsync(string what, TimeSpan limit, string text, Func<Task<string>> read) =>
+        HoldsAsync(what, limit, async () => await read() is var found && found.Contains(text, StringComparison.Ordinal) ? null : found);
+
     /// <summary>
     /// Runs a check, and returns a failed command or API request as its problem, because a changing cluster sometimes refuses connections.
     /// </summary>
@@ -31,7 +51,7 @@ internal static class Eventually
         {
             return await problem();
         }
-        catch (Exception unanswered) when (unanswered is DevCluster.Processes.CommandException or DevCluster.Nodes.NodeApiException)
+        catch (Exception unanswered) when (unanswered is CommandException or DevCluster.Nodes.NodeApiException)
         {
             return unanswered.Message;
         }

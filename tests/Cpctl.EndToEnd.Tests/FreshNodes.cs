@@ -29,6 +29,8 @@ public sealed class FreshNodes : IAsyncLifetime, ICollectionFixture<FreshNodes>
 
     public Toolchain Toolchain => _toolchain ?? throw new InvalidOperationException("The fixture has not been initialised.");
 
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
     public async ValueTask InitializeAsync()
     {
         RunningCollections.Begin();
@@ -54,8 +56,7 @@ public sealed class FreshNodes : IAsyncLifetime, ICollectionFixture<FreshNodes>
     /// <summary>Returns a shared node on which nothing is installed. Tests must leave it that way.</summary>
     public async Task<Node> BareAsync() => _bare ??= await AddAsync("bare1");
 
-    public Task<Node> AddAsync(string name) =>
-        _cluster.AddNodeAsync(name, Toolchain, cancellationToken: TestContext.Current.CancellationToken);
+    public Task<Node> AddAsync(string name) => _cluster.AddNodeAsync(name, Toolchain, cancellationToken: Cancellation);
 
     /// <summary>Runs a test that adds its machines through a workstation, and removes them afterwards.</summary>
     public Task WithWorkstationAsync(Func<SshWorkstation, Task> test) => WithWorkstationAsync(Toolchain, test);
@@ -63,7 +64,7 @@ public sealed class FreshNodes : IAsyncLifetime, ICollectionFixture<FreshNodes>
     /// <summary>Runs such a test with machines that are made of another toolchain.</summary>
     public async Task WithWorkstationAsync(Toolchain toolchain, Func<SshWorkstation, Task> test)
     {
-        var before = (await _cluster.NodesAsync(TestContext.Current.CancellationToken)).Select(node => node.Name).ToList();
+        var before = (await _cluster.NodesAsync(Cancellation)).Select(node => node.Name).ToList();
         using var workstation = new SshWorkstation(_cluster, toolchain, Log.Progress);
         try
         {
@@ -71,17 +72,24 @@ public sealed class FreshNodes : IAsyncLifetime, ICollectionFixture<FreshNodes>
         }
         finally
         {
-            foreach (
-                var node in (await _cluster.NodesAsync(CancellationToken.None)).ExceptBy(before, node => node.Name, StringComparer.Ordinal)
-            )
-            {
-                await Evidence.KeepAsync(node);
-                await RemoveAsync(node);
-            }
+            var after = await _cluster.NodesAsync(CancellationToken.None);
+            await KeepEvidenceAndRemoveAsync(after.ExceptBy(before, node => node.Name, StringComparer.Ordinal));
         }
     }
 
-    public Task RemoveAsync(Node node) => _cluster.RemoveNodeAsync(node.Name, TestContext.Current.CancellationToken);
+    public Task RemoveAsync(Node node) => _cluster.RemoveNodeAsync(node.Name, Cancellation);
+
+    public async Task KeepEvidenceAndRemoveAsync(IEnumerable<Node> nodes)
+    {
+        foreach (var node in nodes)
+        {
+            await Evidence.KeepAsync(node);
+            await RemoveAsync(node);
+        }
+    }
+
+    /// <summary>Runs a test on a new node, keeps its evidence, and removes it.</summary>
+    public Task WithNodeAsync(string name, Func<Node, Task> test) => WithNodesAsync([name], added => test(added[0]));
 
     /// <summary>Runs a test on new nodes, keeps their evidence, and removes them.</summary>
     public async Task WithNodesAsync(string[] names, Func<Node[], Task> test)
@@ -95,17 +103,13 @@ public sealed class FreshNodes : IAsyncLifetime, ICollectionFixture<FreshNodes>
         }
         finally
         {
-            foreach (var node in added)
-            {
-                await Evidence.KeepAsync(node);
-                await RemoveAsync(node);
-            }
+            await KeepEvidenceAndRemoveAsync(added);
         }
     }
 
     /// <summary>Runs a test whose new nodes have another release of Kubernetes.</summary>
     public async Task WithKubernetesAsync(KubernetesRelease release, Func<Task> test) =>
-        await WithToolchainAsync(await Toolchain.WithKubernetesAsync(release, Log.Progress, TestContext.Current.CancellationToken), test);
+        await WithToolchainAsync(await Toolchain.WithKubernetesAsync(release, Log.Progress, Cancellation), test);
 
     /// <summary>Runs a test whose new nodes are made of another toolchain.</summary>
     public async Task WithToolchainAsync(Toolchain toolchain, Func<Task> test)
@@ -123,12 +127,12 @@ public sealed class FreshNodes : IAsyncLifetime, ICollectionFixture<FreshNodes>
     }
 
     /// <summary>Puts images on every node.</summary>
-    public Task ImportAsync(params ImageArchive[] images) => _cluster.ImportAsync(images, TestContext.Current.CancellationToken);
+    public Task ImportAsync(params ImageArchive[] images) => _cluster.ImportAsync(images, Cancellation);
 
     /// <summary>HOST:PORT of the load balancer.</summary>
     public string Endpoint => _cluster.LoadBalancer.Address + ":6443";
 
-    public Task AddLoadBalancerAsync() => _cluster.AddLoadBalancerAsync(Toolchain, TestContext.Current.CancellationToken);
+    public Task AddLoadBalancerAsync() => _cluster.AddLoadBalancerAsync(Toolchain, Cancellation);
 
     /// <summary>Puts the configuration file of a one-node control plane where the tests' bootstrap reads it.</summary>
     /// <param name="endpoint">HOST:PORT of the API; the node's own when null.</param>
@@ -137,6 +141,6 @@ public sealed class FreshNodes : IAsyncLifetime, ICollectionFixture<FreshNodes>
     {
         var file = ControlPlaneFile.Create(Toolchain, endpoint ?? node.Address + ":6443");
         change?.Invoke(file);
-        return node.WriteFileAsync(ControlPlaneFile.Path, ControlPlaneFile.Text(file), TestContext.Current.CancellationToken);
+        return node.WriteFileAsync(ControlPlaneFile.Path, ControlPlaneFile.Text(file), Cancellation);
     }
 }

@@ -94,9 +94,8 @@ public sealed class DoctorTests(FreshNodes nodes)
     ];
 
     [Fact]
-    public Task Doctor_NodeOfKubeadm_FindsEachPlantedFaultAndNothingElse() => nodes.WithNodesAsync(["doctor1"], async added =>
+    public Task Doctor_NodeOfKubeadm_FindsEachPlantedFaultAndNothingElse() => nodes.WithNodeAsync("doctor1", async node =>
         {
-            var node = added[0];
             await KubeadmCluster.InstallAsync(node, nodes.Toolchain, AllowFaults);
             await FindsAsync(node, "warning backup: there is no sign of regular backups");
             await node.BashAsync(Shell + "ctl snapshot save /root/snapshot.db");

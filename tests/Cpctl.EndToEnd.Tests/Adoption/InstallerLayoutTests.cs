@@ -57,8 +57,7 @@ public sealed class InstallerLayoutTests(FreshNodes nodes)
     {
         var refused = await all[0].CpctlAsync("adopt", "start", "--yes");
 
-        Assert.Equal(3, refused.ExitCode);
-        Assert.Contains("kubectl -n fleet patch clusters.cluster.x-k8s.io shop", refused.Error, StringComparison.Ordinal);
+        refused.FailsWith(3, "kubectl -n fleet patch clusters.cluster.x-k8s.io shop");
         await before.IsRestoredAsync(all);
     }
 

@@ -86,8 +86,7 @@ public sealed class InterruptedAdoptionTests(FreshNodes nodes)
                 var refused = await members[0].CpctlAsync("adopt", "start", "--yes");
 
                 Log.Progress.Say(refused.Error);
-                Assert.Equal(3, refused.ExitCode);
-                Assert.Contains($"overtaken2: the node runs Kubernetes {next.Version[1..]}", refused.Error, StringComparison.Ordinal);
+                refused.FailsWith(3, $"overtaken2: the node runs Kubernetes {next.Version[1..]}");
                 await RunAsync(members[0], "adopt", "abort", "--yes");
                 await UpgradeAsync(nodes, next, first: null, [members[0], members[2]]);
                 await IsKubeadmsAsync(members);
@@ -123,9 +122,7 @@ public sealed class InterruptedAdoptionTests(FreshNodes nodes)
         await other.KillAsync(Cancellation);
         await IsRefusedAsync(first, "true", $"etcd member {other.Name} is not healthy", "true");
         await other.StartAsync(Cancellation);
-        await Eventually.HoldsAsync("a sound cluster", RolloutSteps.WaitLimit, async () =>
-            await first.CpctlAsync("adopt", "plan") is { ExitCode: not 0 } plan ? plan.Output + plan.Error : null
-        );
+        await Eventually.ExitsWithZeroAsync("a sound cluster", RolloutSteps.WaitLimit, () => first.CpctlAsync("adopt", "plan"));
 
         async Task IsRefusedAsync(Node node, string plant, string reason, string undo)
         {

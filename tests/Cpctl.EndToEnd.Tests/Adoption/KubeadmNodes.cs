@@ -166,9 +166,7 @@ internal static class KubeadmNodes
     }
 
     public static Task IsHealthyAsync(Node node) =>
-        Eventually.HoldsAsync("a healthy status", RolloutSteps.WaitLimit, async () =>
-            await node.CpctlAsync("status") is { ExitCode: not 0 } status ? status.Output + status.Error : null
-        );
+        Eventually.ExitsWithZeroAsync("a healthy status", RolloutSteps.WaitLimit, () => node.CpctlAsync("status"));
 
     /// <summary>Waits until every node runs kubeadm's pods, and no other of the control plane.</summary>
     public static Task IsKubeadmsAsync(IReadOnlyList<Node> controlPlane, bool hasEtcdPod = true) =>

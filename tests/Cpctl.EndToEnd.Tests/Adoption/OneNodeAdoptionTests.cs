@@ -22,6 +22,8 @@ public sealed class OneNodeAdoptionTests(FreshNodes nodes)
           "providers": [{"aescbc": {"keys": [{"name": "key1", "secret": "'$(head -c 32 /dev/urandom | base64)'"}]}}, {"identity": {}}]}]}' > ../keys/keys.yaml
         """;
 
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
     [Fact]
     [Trait("Category", "Nodes")]
     public Task Node_OfKubespray_IsAdoptedAndEjectedWithItsSettings() => nodes.WithNodesAsync(["adopted1"], async added =>
@@ -48,7 +50,7 @@ public sealed class OneNodeAdoptionTests(FreshNodes nodes)
     [Fact]
     [Trait("Category", "Full")]
     public async Task Node_OfTheOldestRelease_IsAdoptedAbortedAndEjected() =>
-        await nodes.WithKubernetesAsync(await KubernetesRelease.OldestAsync(Log.Progress, TestContext.Current.CancellationToken), () =>
+        await nodes.WithKubernetesAsync(await KubernetesRelease.OldestAsync(Log.Progress, Cancellation), () =>
             nodes.WithNodesAsync(["adopted2"], async added =>
             {
                 var node = added[0];
@@ -83,9 +85,7 @@ public sealed class OneNodeAdoptionTests(FreshNodes nodes)
 
             var failed = await node.CpctlAsync("adopt", "start", "--yes", "--patch", "/root/patch.yaml");
 
-            Assert.Equal(1, failed.ExitCode);
-            Assert.Contains("unknown tls version", failed.Error, StringComparison.Ordinal);
-            Assert.Contains("The node runs kubeadm's files again.", failed.Error, StringComparison.Ordinal);
+            failed.FailsWith(1, "unknown tls version", "The node runs kubeadm's files again.");
             Assert.Equal(files, await FilesAsync(added));
             await RunAsync(node, "adopt", "abort", "--yes");
             await IsKubeadmsAsync(added);
@@ -97,11 +97,7 @@ public sealed class OneNodeAdoptionTests(FreshNodes nodes)
     public Task Cluster_ThatCpctlMade_IsEjectedAndJoinedByKubeadm() => nodes.WithNodesAsync(["ejected1", "ejected2"], async added =>
         {
             var (node, joining) = (added[0], added[1]);
-            await nodes.Installer.BootstrapAsync(
-                node,
-                file => file["spec"]!.AsObject().Remove("podNetwork"),
-                TestContext.Current.CancellationToken
-            );
+            await nodes.Installer.BootstrapAsync(node, file => file["spec"]!.AsObject().Remove("podNetwork"), Cancellation);
             await node.KubectlAsync("create secret generic password --from-literal=value=hunter2");
             await IsHealthyAsync(node);
 
@@ -113,7 +109,7 @@ public sealed class OneNodeAdoptionTests(FreshNodes nodes)
                 $"{(await node.BashAsync("kubeadm token create --print-join-command")).Trim()} --skip-phases=preflight"
             );
             await node.KubectlAsync("-n kube-system rollout status daemonset/kube-proxy --request-timeout=0 --timeout=3m");
-            await InstalledNodes.WaitReadyAsync(node, 2, RolloutSteps.WaitLimit, TestContext.Current.CancellationToken);
+            await InstalledNodes.WaitReadyAsync(node, 2, RolloutSteps.WaitLimit, Cancellation);
         });
 
     [Fact]
@@ -140,9 +136,7 @@ public sealed class OneNodeAdoptionTests(FreshNodes nodes)
                     : plan.Output + plan.Error
             );
             await RenewAsync("24h");
-            await Eventually.HoldsAsync("a plan", RolloutSteps.WaitLimit, async () =>
-                await node.CpctlAsync("adopt", "plan") is { ExitCode: not 0 } plan ? plan.Output + plan.Error : null
-            );
+            await Eventually.ExitsWithZeroAsync("a plan", RolloutSteps.WaitLimit, () => node.CpctlAsync("adopt", "plan"));
 
             await RunAsync(node, "adopt", "start", "--yes");
 

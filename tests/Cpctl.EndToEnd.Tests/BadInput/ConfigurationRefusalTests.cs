@@ -40,8 +40,7 @@ public sealed class ConfigurationRefusalTests(FreshNodes nodes)
     public async Task Bootstrap_MissingFile_SaysWhich()
     {
         var result = await (await nodes.BareAsync()).CpctlAsync("bootstrap", "--config", "/tmp/absent.yaml");
-        Assert.Equal(2, result.ExitCode);
-        Assert.Contains("/tmp/absent.yaml", result.Error, StringComparison.Ordinal);
+        result.FailsWith(2, "/tmp/absent.yaml");
     }
 
     [Fact]

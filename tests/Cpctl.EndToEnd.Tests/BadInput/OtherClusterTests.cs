@@ -7,26 +7,21 @@ namespace Cpctl.EndToEnd.Tests.BadInput;
 [Trait("Category", "Nodes")]
 public sealed class OtherClusterTests(SharedCluster cluster)
 {
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
     [Fact]
     public async Task Bootstrap_OnANodeOfAnotherCluster_IsRefusedAndChangesNothing()
     {
         const string Other = "/root/other-cluster.yaml";
+        const string Sums = "sha256sum /etc/kubernetes/manifests/* /var/lib/cpctl/node.json /var/lib/cpctl/signers/*";
         var node = cluster.Nodes[1];
-        var file = await cluster.Nodes[0].ReadFileAsync(ControlPlaneFile.Path, TestContext.Current.CancellationToken);
-        await node.WriteFileAsync(
-            Other,
-            file.Replace(cluster.Endpoint, node.Address + ":6443", StringComparison.Ordinal),
-            TestContext.Current.CancellationToken
-        );
-        var manifests = await node.BashAsync("sha256sum /etc/kubernetes/manifests/* /var/lib/cpctl/node.json /var/lib/cpctl/signers/*");
+        var file = await cluster.Nodes[0].ReadFileAsync(ControlPlaneFile.Path, Cancellation);
+        await node.WriteFileAsync(Other, file.Replace(cluster.Endpoint, node.Address + ":6443", StringComparison.Ordinal), Cancellation);
+        var manifests = await node.BashAsync(Sums);
 
         var result = await node.CpctlAsync("bootstrap", "--config", Other);
 
-        Assert.Equal(3, result.ExitCode);
-        Assert.Contains("cpctl reset", result.Error, StringComparison.Ordinal);
-        Assert.Equal(
-            manifests,
-            await node.BashAsync("sha256sum /etc/kubernetes/manifests/* /var/lib/cpctl/node.json /var/lib/cpctl/signers/*")
-        );
+        result.FailsWith(3, "cpctl reset");
+        Assert.Equal(manifests, await node.BashAsync(Sums));
     }
 }

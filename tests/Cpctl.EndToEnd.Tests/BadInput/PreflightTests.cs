@@ -80,8 +80,7 @@ public sealed class PreflightTests(FreshNodes nodes)
 
         var result = await node.CpctlAsync("bootstrap", "--config", "/etc/cpctl/cluster.yaml");
 
-        Assert.Equal(3, result.ExitCode);
-        Assert.Contains("another cluster, that of /srv/theirs.conf", result.Error, StringComparison.Ordinal);
+        result.FailsWith(3, "another cluster, that of /srv/theirs.conf");
         Assert.Equal(before, await node.BashAsync("pgrep --oldest -x kubelet"));
         await nodes.RemoveAsync(node);
     }

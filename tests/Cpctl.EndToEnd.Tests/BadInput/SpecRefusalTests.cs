@@ -20,21 +20,7 @@ public sealed class SpecRefusalTests(SharedCluster cluster)
     {
         var result = await cluster
             .Nodes[0]
-            .ExecAsync(
-                [
-                    "kubectl",
-                    "--kubeconfig",
-                    "/etc/kubernetes/admin.conf",
-                    "patch",
-                    "controlplane",
-                    "cluster",
-                    "--type",
-                    "merge",
-                    "-p",
-                    $$"""{"spec":{{spec}}}""",
-                ],
-                cancellationToken: TestContext.Current.CancellationToken
-            );
+            .TryKubectlAsync(["patch", "controlplane", "cluster", "--type", "merge", "-p", $$"""{"spec":{{spec}}}"""]);
 
         Assert.NotEqual(0, result.ExitCode);
         Assert.Contains(expected, result.Error, StringComparison.Ordinal);
@@ -45,13 +31,7 @@ public sealed class SpecRefusalTests(SharedCluster cluster)
     {
         const string manifest =
             """{"apiVersion":"cpctl.dev/v1beta1","kind":"ControlPlane","metadata":{"name":"cluster"},"spec":{"version":"v1.20.2","apiServer":{"eventTtl":"2h"}}}""";
-        var result = await cluster
-            .Nodes[0]
-            .ExecAsync(
-                ["kubectl", "--kubeconfig", "/etc/kubernetes/admin.conf", "apply", "-f", "-"],
-                manifest,
-                cancellationToken: TestContext.Current.CancellationToken
-            );
+        var result = await cluster.Nodes[0].TryKubectlAsync(["apply", "-f", "-"], manifest);
 
         Assert.NotEqual(0, result.ExitCode);
         // Up to 1.24, kubectl validates field names itself and reports them without their path.

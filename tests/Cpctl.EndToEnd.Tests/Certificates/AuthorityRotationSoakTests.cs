@@ -35,8 +35,7 @@ public sealed class AuthorityRotationSoakTests(SharedCluster cluster)
         {
             (await asked.CpctlAsync("certs", "rotate", "front-proxy", "--no-wait")).EnsureSuccess();
             var second = await asked.CpctlAsync("certs", "rotate", "etcd", "--no-wait");
-            Assert.Equal(3, second.ExitCode);
-            Assert.Contains("front-proxy", second.Error, StringComparison.Ordinal);
+            second.FailsWith(3, "front-proxy");
 
             await Eventually.HoldsAsync("a rotation that waits for one node", RolloutSteps.WaitLimit, async () =>
             {

@@ -44,11 +44,9 @@ public sealed class ExpiredLeavesTests(FreshNodes fresh)
 
             var (watch, started) = (Stopwatch.StartNew(), TimeProvider.System.GetUtcNow());
             await Task.WhenAll(all.Select(node => node.StartAsync(Cancellation)));
-            await Eventually.HoldsAsync("the API to answer", TimeSpan.FromMinutes(4), async () =>
-            {
-                var answer = await nodes[0].KubectlAsync("get configmap -n default kept -o jsonpath={.data.written}");
-                return answer == "before" ? null : answer;
-            });
+            await Eventually.EqualsAsync("the API to answer", TimeSpan.FromMinutes(4), "before", () =>
+                nodes[0].KubectlAsync("get configmap -n default kept -o jsonpath={.data.written}")
+            );
             Log.Progress.Say($"the API of {nodes[0].Name} answers {watch.Elapsed.TotalSeconds:0.0} s after the start");
             await ControlPlaneHealth.IsWholeAsync(nodes);
             Log.Progress.Say($"everything is well {watch.Elapsed.TotalSeconds:0.0} s after the start");
@@ -62,11 +60,7 @@ public sealed class ExpiredLeavesTests(FreshNodes fresh)
         }
         finally
         {
-            foreach (var node in all)
-            {
-                await Evidence.KeepAsync(node);
-                await fresh.RemoveAsync(node);
-            }
+            await fresh.KeepEvidenceAndRemoveAsync(all);
         }
     }
 
@@ -84,12 +78,7 @@ public sealed class ExpiredLeavesTests(FreshNodes fresh)
     }
 
     private static async Task<IReadOnlyList<JsonNode>> LeavesAsync(Node node) =>
-        [
-            .. JsonNode.Parse((await node.CpctlAsync("certs", "list", "-o", "json")).Output)!["items"]!
-                .AsArray()
-                .Select(item => item!)
-                .Where(item => (string?)item["renewedBy"] == "agent"),
-        ];
+        [.. (await node.CertificatesAsync()).Where(item => (string?)item["renewedBy"] == "agent")];
 
     private static DateTimeOffset NotAfter(JsonNode leaf) => DateTimeOffset.Parse((string)leaf["notAfter"]!, CultureInfo.InvariantCulture);
 

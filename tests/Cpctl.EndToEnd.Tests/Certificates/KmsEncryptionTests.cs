@@ -77,11 +77,7 @@ public sealed class KmsEncryptionTests(SharedCluster cluster)
         await SetAsync(Kms());
         try
         {
-            await Eventually.HoldsAsync("the refusal", RolloutSteps.WaitLimit, async () =>
-            {
-                var message = (string?)(await cluster.Edit().ConditionAsync("SpecValid"))?["message"] ?? "";
-                return message.Contains("kube-apiserver supports KMS v2 from v1.29 on", StringComparison.Ordinal) ? null : message;
-            });
+            await cluster.Edit().MentionsAsync("SpecValid", "kube-apiserver supports KMS v2 from v1.29 on");
         }
         finally
         {
@@ -97,16 +93,10 @@ public sealed class KmsEncryptionTests(SharedCluster cluster)
         cluster.Nodes[0].EtcdctlAsync($"get /registry/secrets/default/{Name} --print-value-only | tr -d '\\000'");
 
     /// <summary>Waits until the condition Degraded reports that the KMS plugin on the node does not answer.</summary>
-    private Task IsNamedAsync(string node) => Eventually.HoldsAsync("the silent plugin in the status", RolloutSteps.WaitLimit, async () =>
-        {
-            var message = (string?)(await cluster.Edit().ConditionAsync("Degraded"))?["message"] ?? "";
-            return message.Contains(
-                $"the KMS plugin at {KmsPluginOnNodes.Endpoint} on {node} can't be used: it does not answer",
-                StringComparison.Ordinal
-            )
-                ? null
-                : message;
-        });
+    private Task IsNamedAsync(string node) =>
+        cluster
+            .Edit()
+            .MentionsAsync("Degraded", $"the KMS plugin at {KmsPluginOnNodes.Endpoint} on {node} can't be used: it does not answer");
 
     /// <summary>
     /// Waits until the key rotation has ended and the Secret in etcd has the prefix, and asserts that every API server returns the Secret.

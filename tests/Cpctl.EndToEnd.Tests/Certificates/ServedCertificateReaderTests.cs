@@ -14,10 +14,7 @@ public sealed class ServedCertificateReaderTests(SharedCluster cluster)
     [Fact]
     public async Task List_EveryNode_AgreesWithOpenSsl()
     {
-        var items = JsonNode.Parse((await cluster.Nodes[0].CpctlAsync("certs", "list", "-o", "json")).Output)!["items"]!
-            .AsArray()
-            .Select(item => item!)
-            .ToList();
+        var items = await cluster.Nodes[0].CertificatesAsync();
         Assert.All(
             await Task.WhenAll(
                 cluster.Nodes.Select(node => CompareAsync(node, [.. items.Where(item => (string?)item["node"] == node.Name)]))

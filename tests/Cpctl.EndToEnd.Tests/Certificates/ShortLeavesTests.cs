@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text.Json.Nodes;
 using Cpctl.DevCluster.Load;
 using Cpctl.DevCluster.Nodes;
 using Cpctl.EndToEnd.Tests.Rollouts;
@@ -116,12 +115,11 @@ public sealed class ShortLeavesTests(SharedCluster cluster)
 
     private static async Task<IReadOnlyList<(string Name, DateTimeOffset NotAfter, string? State)>> LeavesAsync(Node node) =>
         [
-            .. JsonNode.Parse((await node.CpctlAsync("certs", "list", "-o", "json")).Output)!["items"]!
-                .AsArray()
-                .Where(item => (string?)item!["renewedBy"] == "agent")
+            .. (await node.CertificatesAsync())
+                .Where(item => (string?)item["renewedBy"] == "agent")
                 .Select(item =>
                     (
-                        $"{item!["node"]}/{item["name"]}",
+                        $"{item["node"]}/{item["name"]}",
                         DateTimeOffset.Parse((string)item["notAfter"]!, CultureInfo.InvariantCulture),
                         (string?)item["state"]
                     )

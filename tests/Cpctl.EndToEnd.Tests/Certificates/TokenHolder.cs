@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.Certificates;
@@ -63,15 +62,5 @@ internal sealed class TokenHolder
     }
 
     /// <summary>A token for an hour, as a kubelet asks for one on behalf of a pod.</summary>
-    public async Task<string> RequestAsync() =>
-        (string?)
-            JsonNode.Parse(
-                await _node.BashAsync(
-                    $$$"""
-                    echo '{"apiVersion":"authentication.k8s.io/v1","kind":"TokenRequest","spec":{"expirationSeconds":3600}}' \
-                      | kubectl --kubeconfig /etc/kubernetes/admin.conf create --raw /api/v1/namespaces/default/serviceaccounts/{{{Name}}}/token -f -
-                    """
-                )
-            )!["status"]!["token"]
-        ?? throw new InvalidDataException("no token");
+    public Task<string> RequestAsync() => _node.RequestTokenAsync("default", Name, seconds: 3600);
 }

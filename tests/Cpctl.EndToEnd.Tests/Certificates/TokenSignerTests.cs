@@ -76,11 +76,7 @@ public sealed class TokenSignerTests(SharedCluster cluster)
         await SetAsync("serviceAccountSigningEndpoint", Socket);
         try
         {
-            await Eventually.HoldsAsync("the refusal", RolloutSteps.WaitLimit, async () =>
-            {
-                var message = (string?)(await cluster.Edit().ConditionAsync("SpecValid"))?["message"] ?? "";
-                return message.Contains(reason, StringComparison.Ordinal) ? null : message;
-            });
+            await cluster.Edit().MentionsAsync("SpecValid", reason);
         }
         finally
         {

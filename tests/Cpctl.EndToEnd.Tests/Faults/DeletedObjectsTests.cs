@@ -19,9 +19,8 @@ public sealed class DeletedObjectsTests(FreshNodes nodes)
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(3);
 
     [Fact]
-    public Task Objects_OfAddOnsAndCpctlsNamespace_ComeBackWhileAnAggregatedApiIsDown() => nodes.WithNodesAsync(["deleted1"], async added =>
+    public Task Objects_OfAddOnsAndCpctlsNamespace_ComeBackWhileAnAggregatedApiIsDown() => nodes.WithNodeAsync("deleted1", async node =>
         {
-            var node = added[0];
             await nodes.Installer.BootstrapAsync(node, cancellationToken: TestContext.Current.CancellationToken);
             await IsHealthyAsync(node);
             await node.ApplyAsync(DeadApi);

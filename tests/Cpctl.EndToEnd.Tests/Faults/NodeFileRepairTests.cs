@@ -104,8 +104,7 @@ public sealed class NodeFileRepairTests(SharedCluster cluster)
         foreach (var pattern in StartFiles)
             files.Add(await DamageAsync(pattern, damage));
 
-        await Victim.KillAsync(TestContext.Current.CancellationToken);
-        await Victim.StartAsync(TestContext.Current.CancellationToken);
+        await Victim.PowerCycleAsync();
 
         foreach (var file in files)
             await IsRebuiltAsync(file);

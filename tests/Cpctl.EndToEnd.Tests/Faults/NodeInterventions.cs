@@ -64,8 +64,7 @@ internal static class NodeInterventions
         new("a Node deleted and its machine restarted", InterventionKind.Machine, async target =>
         {
             await target.Other.AsAdministratorAsync($"kubectl delete node {target.Node.Name} --wait=false --ignore-not-found");
-            await target.Node.KillAsync(TestContext.Current.CancellationToken);
-            await target.Node.StartAsync(TestContext.Current.CancellationToken);
+            await target.Node.PowerCycleAsync();
         }) { Needs = InterventionNeeds.Boot | InterventionNeeds.Writes | InterventionNeeds.Agent },
         new(
             "a recovery asked for where others serve",

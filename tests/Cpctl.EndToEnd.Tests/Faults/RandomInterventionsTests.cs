@@ -102,11 +102,9 @@ public sealed class RandomInterventionsTests(SharedCluster cluster)
         foreach (var (fault, target) in begun.Where(one => one.Fault.UndoAsync is not null))
         {
             // A member or a runtime that was killed in the same round may not be back yet.
-            await TryAsync($"undoing '{fault}'", () => Eventually.HoldsAsync("its script succeeds", UndoLimit, async () =>
-                {
-                    await fault.UndoAsync!(target);
-                    return null;
-                }));
+            await TryAsync($"undoing '{fault}'", () =>
+                Eventually.RetryAsync("its script succeeds", UndoLimit, () => fault.UndoAsync!(target))
+            );
         }
 
         var undone = _summary.Clock.Now;

@@ -19,10 +19,7 @@ public sealed class DualStackTests(FreshNodes nodes)
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(4);
 
     [Fact]
-    public async Task Bootstrap_RangesOfBothFamilies_NodePodsAndServicesHaveBothAddresses()
-    {
-        var node = await nodes.AddAsync("dual1");
-        try
+    public Task Bootstrap_RangesOfBothFamilies_NodePodsAndServicesHaveBothAddresses() => nodes.WithNodeAsync("dual1", async node =>
         {
             await nodes.WriteConfigurationAsync(
                 node,
@@ -54,13 +51,7 @@ public sealed class DualStackTests(FreshNodes nodes)
             await node.BashAsync($"ip addr del {First}/64 dev eth0; ip addr add {Next}/64 dev eth0 nodad");
             await IsAtAsync(node, Next);
             await ControlPlaneHealth.IsWholeAsync([node]);
-        }
-        finally
-        {
-            await Evidence.KeepAsync(node);
-            await nodes.RemoveAsync(node);
-        }
-    }
+        });
 
     /// <summary>Adds IPv6 to a node, because the container engine gives nodes only IPv4.</summary>
     private static Task<string> AddIPv6Async(Node node, string address) =>
@@ -76,18 +67,12 @@ public sealed class DualStackTests(FreshNodes nodes)
 
     private async Task WorkerJoinsAsync(Node first)
     {
-        var worker = await nodes.AddAsync("dual2");
-        try
+        await nodes.WithNodeAsync("dual2", async worker =>
         {
             await AddIPv6Async(worker, OfWorker);
             await nodes.Installer.JoinAsync(first, [worker], worker: true, TestContext.Current.CancellationToken);
             await Eventually.HoldsAsync("the worker has both addresses", Limit, () => AddressProblemAsync(first, worker, OfWorker));
-        }
-        finally
-        {
-            await Evidence.KeepAsync(worker);
-            await nodes.RemoveAsync(worker);
-        }
+        });
 
         await first.KubectlAsync("delete node/dual2 controlplanenode/dual2 --ignore-not-found");
     }

@@ -38,11 +38,7 @@ public sealed class IPv6OnlyTests(FreshNodes nodes)
         }
         finally
         {
-            foreach (var node in both)
-            {
-                await Evidence.KeepAsync(node);
-                await nodes.RemoveAsync(node);
-            }
+            await nodes.KeepEvidenceAndRemoveAsync(both);
         }
     }
 

@@ -17,10 +17,7 @@ public sealed class KillResumeTests(FreshNodes nodes)
 
     [Fact]
     [Trait("Category", "Full")]
-    public async Task Bootstrap_KilledInEveryPhase_FinishesWithTheSameCommandAndLosesNoWrite()
-    {
-        var node = await nodes.AddAsync("kill1");
-        try
+    public Task Bootstrap_KilledInEveryPhase_FinishesWithTheSameCommandAndLosesNoWrite() => nodes.WithNodeAsync("kill1", async node =>
         {
             var address = nodes.VirtualAddressInstaller.VirtualAddress!;
             await nodes.WriteConfigurationAsync(node, $"{address}:6443", file =>
@@ -44,29 +41,21 @@ public sealed class KillResumeTests(FreshNodes nodes)
                 await node.BashAsync("systemctl show --property=After cpctl-shutdown"),
                 StringComparison.Ordinal
             );
-        }
-        finally
-        {
-            await Evidence.KeepAsync(node);
-            await nodes.RemoveAsync(node);
-        }
-    }
+        });
 
     [Fact]
     [Trait("Category", "Full")]
-    public Task Bootstrap_PowerLostWhenTheTemporaryEtcdHasLeft_FinishesWithTheSameCommand() => nodes.WithNodesAsync(["kill2"], async all =>
+    public Task Bootstrap_PowerLostWhenTheTemporaryEtcdHasLeft_FinishesWithTheSameCommand() => nodes.WithNodeAsync("kill2", async node =>
         {
             const string manifest = "/etc/kubernetes/manifests/bootstrap-etcd.yaml";
-            var (node, cancellation) = (all[0], TestContext.Current.CancellationToken);
             await nodes.WriteConfigurationAsync(node, $"{node.Address}:6443", _ => { });
             await node.BashAsync(
                 $"cpctl {string.Join(' ', Command)} >/root/log 2>&1 & until [ -e {manifest} ]; do kill -0 $! || exit 1; sleep 0.02; done; "
                     + $"while [ -e {manifest} ]; do kill -0 $! || exit 1; sleep 0.02; done; pkill -STOP 'etcd|kube|cpctl'"
             );
-            await node.KillAsync(cancellation);
-            await node.StartAsync(cancellation);
-            await Eventually.HoldsAsync("containerd runs", TimeSpan.FromMinutes(1), async () =>
-                await node.BashAsync("systemctl is-active containerd || true") is var state && state == "active\n" ? null : state
+            await node.PowerCycleAsync();
+            await Eventually.EqualsAsync("containerd runs", TimeSpan.FromMinutes(1), "active\n", () =>
+                node.BashAsync("systemctl is-active containerd || true")
             );
 
             var resumed = await node.CpctlAsync(Command);

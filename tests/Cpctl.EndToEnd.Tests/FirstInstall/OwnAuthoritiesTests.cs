@@ -54,11 +54,7 @@ public sealed class OwnAuthoritiesTests(FreshNodes nodes)
         }
         finally
         {
-            foreach (var node in new[] { first, second })
-            {
-                await Evidence.KeepAsync(node);
-                await nodes.RemoveAsync(node);
-            }
+            await nodes.KeepEvidenceAndRemoveAsync([first, second]);
         }
     }
 
@@ -67,8 +63,7 @@ public sealed class OwnAuthoritiesTests(FreshNodes nodes)
     {
         await OwnPki.IntermediateAsync(first, "/root/next/front-proxy-ca", "front proxy");
         var other = await first.CpctlAsync("certs", "rotate", "front-proxy", "--pki", "/root/next/etcd");
-        Assert.Equal(2, other.ExitCode);
-        Assert.Contains("/root/next/etcd: front-proxy-ca.crt does not exist", other.Error, StringComparison.Ordinal);
+        other.FailsWith(2, "/root/next/etcd: front-proxy-ca.crt does not exist");
 
         var told = (await first.CpctlAsync("certs", "rotate", "front-proxy", "--pki", "/root/next")).EnsureSuccess();
 
@@ -78,8 +73,7 @@ public sealed class OwnAuthoritiesTests(FreshNodes nodes)
             Assert.Equal([next], await node.FingerprintsAsync("/etc/kubernetes/pki/front-proxy-ca.crt"));
         Assert.DoesNotContain("brought-authority", await first.KubectlAsync("get secrets -n cpctl-system"), StringComparison.Ordinal);
         var again = await first.CpctlAsync("certs", "rotate", "front-proxy", "--pki", "/root/next");
-        Assert.Equal(3, again.ExitCode);
-        Assert.Contains(" already", again.Error, StringComparison.Ordinal);
+        again.FailsWith(3, " already");
     }
 
     /// <summary>

@@ -42,10 +42,8 @@ public sealed class PodNetworkTests(FreshNodes nodes)
             });
             Assert.Contains("dev cni-cpctl", await worker.BashAsync("ip route show proto 163"), StringComparison.Ordinal);
             (await first.CpctlAsync("verify")).EnsureSuccess();
-            await Eventually.HoldsAsync("status says that the policy has no effect", Limit, async () =>
-                (await first.CpctlAsync("status")).Output is var status && status.Contains("such as default/deny", StringComparison.Ordinal)
-                    ? null
-                    : status
+            await Eventually.ContainsAsync("status says that the policy has no effect", Limit, "such as default/deny", async () =>
+                (await first.CpctlAsync("status")).Output
             );
 
             await new ControlPlaneEdit(first).PatchAsync(new JsonObject { ["podNetwork"] = null }, Cancellation);

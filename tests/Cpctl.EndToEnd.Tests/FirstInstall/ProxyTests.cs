@@ -8,10 +8,7 @@ public sealed class ProxyTests(FreshNodes nodes)
     private const string Proxy = "HTTPS_PROXY=http://127.0.0.1:9 HTTP_PROXY=http://127.0.0.1:9";
 
     [Fact]
-    public async Task Bootstrap_ProxyThatSwallowsClusterTraffic_IsToldOfAndNotUsed()
-    {
-        var node = await nodes.AddAsync("proxy1");
-        try
+    public Task Bootstrap_ProxyThatSwallowsClusterTraffic_IsToldOfAndNotUsed() => nodes.WithNodeAsync("proxy1", async node =>
         {
             await nodes.WriteConfigurationAsync(node);
             var found = await node.BashAsync($"{Proxy} cpctl preflight --config /etc/cpctl/cluster.yaml");
@@ -20,11 +17,5 @@ public sealed class ProxyTests(FreshNodes nodes)
             await node.BashAsync($"{Proxy} cpctl bootstrap --config /etc/cpctl/cluster.yaml");
             await node.BashAsync($"{Proxy} cpctl status");
             await ControlPlaneHealth.IsWholeAsync([node]);
-        }
-        finally
-        {
-            await Evidence.KeepAsync(node);
-            await nodes.RemoveAsync(node);
-        }
-    }
+        });
 }

@@ -35,11 +35,7 @@ public sealed class RivalTests(FreshNodes nodes)
         }
         finally
         {
-            foreach (var node in rivals)
-            {
-                await Evidence.KeepAsync(node);
-                await nodes.RemoveAsync(node);
-            }
+            await nodes.KeepEvidenceAndRemoveAsync(rivals);
         }
     }
 }

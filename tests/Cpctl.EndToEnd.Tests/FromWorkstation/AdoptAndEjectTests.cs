@@ -53,9 +53,7 @@ public sealed class AdoptAndEjectTests(FreshNodes fresh) : IAsyncLifetime
         });
 
     private Task SucceedsAsync(string line) =>
-        Eventually.HoldsAsync($"cpctl {line} succeeds", TimeSpan.FromMinutes(3), async () =>
-            await RunAsync(line) is { ExitCode: not 0 } result ? result.Output + result.Error : null
-        );
+        Eventually.ExitsWithZeroAsync($"cpctl {line} succeeds", TimeSpan.FromMinutes(3), () => RunAsync(line));
 
     private Task<CommandResult> RunAsync(string line) =>
         new Command(_cpctl, $"{line} --kubeconfig admin.conf".Split(' '))

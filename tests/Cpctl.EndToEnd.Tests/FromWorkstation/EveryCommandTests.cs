@@ -143,11 +143,7 @@ public sealed class EveryCommandTests(FreshNodes fresh)
         {
             var copy = Assert.Single(Directory.GetFiles(workstation.PathOf("cluster.backups"), "*.age"));
             (tour.Values["{copy}"], tour.Values["{bundle}"]) = (copy, $"/srv/backups/{Path.GetFileName(copy)}");
-            return Eventually.HoldsAsync("changes are stored", TimeSpan.FromMinutes(2), async () =>
-            {
-                var status = (await node.ControlPlaneAsync())["status"]?["continuousBackup"];
-                return status?["destinations"]?[0]?["storedAt"] is null ? $"status: {status?.ToJsonString()}" : null;
-            });
+            return node.ChangesAreStoredAsync(TimeSpan.FromMinutes(2));
         });
     }
 

@@ -1,5 +1,6 @@
 using Cpctl.DevCluster.Nodes;
 using Cpctl.DevCluster.Processes;
+using Cpctl.DevCluster.Workstations;
 using Cpctl.EndToEnd.Tests.Recovery;
 using Cpctl.Recovery.Tests.Destinations.S3;
 
@@ -25,19 +26,7 @@ public sealed class RecoverTests(FreshNodes fresh)
             await workstation.WriteAsync(nodes);
             await TimeAsync("three machines installed", () => workstation.ApplyAsync());
             await nodes[0].KubectlAsync("create configmap before --from-literal a=b");
-            var recipient = (string)(await nodes[0].ControlPlaneAsync())["spec"]!["backup"]!["recipients"]![0]!;
-            (
-                await workstation.CpctlAsync(
-                    "backup",
-                    "create",
-                    "-r",
-                    recipient,
-                    "-o",
-                    "today.tar.age",
-                    "--host",
-                    $"admin@{nodes[0].Address}"
-                )
-            ).Says(0);
+            await BackUpAsync(workstation, nodes[0], "today.tar.age");
             await nodes[0].KubectlAsync("create configmap after --from-literal a=b");
 
             await DestroyAsync(0, 1);
@@ -115,10 +104,7 @@ public sealed class RecoverTests(FreshNodes fresh)
             await workstation.WriteAsync([cp1, cp2, cp3]);
             (await workstation.ApplyAsync()).Says(0);
             await cp1.KubectlAsync("create configmap before");
-            var recipient = (string)(await cp1.ControlPlaneAsync())["spec"]!["backup"]!["recipients"]![0]!;
-            (await workstation.CpctlAsync("backup", "create", "-r", recipient, "-o", "b.tar.age", "--host", $"admin@{cp1.Address}")).Says(
-                0
-            );
+            await BackUpAsync(workstation, cp1, "b.tar.age");
 
             (cp2, cp3) = (await DestroyAsync(cp2), await DestroyAsync(cp3));
             await DropAsync(cp1, "recover quorum");
@@ -184,4 +170,10 @@ public sealed class RecoverTests(FreshNodes fresh)
             (await workstation.RecoverAsync("--yes")).Says(0, $"Restore {BackupBucket.Place} at latest", "passed `cpctl verify`");
             await cp1.KubectlAsync("get configmap/last node/w1");
         });
+
+    private static async Task BackUpAsync(SshWorkstation workstation, Node node, string bundle)
+    {
+        var recipient = (string)(await node.ControlPlaneAsync())["spec"]!["backup"]!["recipients"]![0]!;
+        (await workstation.CpctlAsync("backup", "create", "-r", recipient, "-o", bundle, "--host", $"admin@{node.Address}")).Says(0);
+    }
 }

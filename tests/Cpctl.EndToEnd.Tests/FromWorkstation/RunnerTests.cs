@@ -93,7 +93,5 @@ public sealed class RunnerTests(SharedCluster cluster) : IAsyncLifetime
     }
 
     private Task NothingStaysAsync() =>
-        Eventually.HoldsAsync("nothing stays on the node", TimeSpan.FromMinutes(1), async () =>
-            await Node.BashAsync(Leftovers) is { Length: > 0 } left ? left : null
-        );
+        Eventually.IsEmptyAsync("nothing stays on the node", TimeSpan.FromMinutes(1), () => Node.BashAsync(Leftovers));
 }

@@ -33,13 +33,9 @@ public sealed class RegistryFaultTests(FreshNodes nodes)
             file["spec"]!["registries"] = new JsonArray(await cluster.Registry.SettingsAsync(Cancellation));
             await node.WriteFileAsync(ControlPlaneFile.Path, ControlPlaneFile.Text(file), Cancellation);
 
-            Assert.Contains("refuses access", await PullAsync(node, null, fails: true), StringComparison.Ordinal);
+            await PullFailsAsync(node, null, "refuses access");
             await node.WriteFileAsync("/root/wrong.json", ImageRegistry.Credentials("wrong"), Cancellation);
-            Assert.Contains(
-                "those in /root/wrong.json were refused",
-                await PullAsync(node, "/root/wrong.json", fails: true),
-                StringComparison.Ordinal
-            );
+            await PullFailsAsync(node, "/root/wrong.json", "those in /root/wrong.json were refused");
 
             foreach (
                 var (status, said) in new[]
@@ -50,7 +46,7 @@ public sealed class RegistryFaultTests(FreshNodes nodes)
             )
             {
                 await AnswerAsync(node, status);
-                Assert.Contains(said, await PullAsync(node, ImageRegistry.CredentialsPath, fails: true), StringComparison.Ordinal);
+                await PullFailsAsync(node, ImageRegistry.CredentialsPath, said);
             }
 
             // Without the file that it found there, cpctl writes its own again.
@@ -59,25 +55,15 @@ public sealed class RegistryFaultTests(FreshNodes nodes)
                 $"{Layer}; cp $layer /tmp/layer; printf wrong | dd of=$layer bs=1 seek=5000 conv=notrunc",
                 Cancellation
             );
-            Assert.Contains(
-                "unexpected commit digest",
-                await PullAsync(node, ImageRegistry.CredentialsPath, fails: true),
-                StringComparison.Ordinal
-            );
+            await PullFailsAsync(node, ImageRegistry.CredentialsPath, "unexpected commit digest");
             await cluster.Registry.ShellAsync(
                 $"{Layer}; cp /tmp/layer $layer; truncate -s 1000000 $layer; echo $layer > /tmp/name",
                 Cancellation
             );
-            Assert.Contains(
-                "sends damaged content",
-                await PullAsync(node, ImageRegistry.CredentialsPath, fails: true),
-                StringComparison.Ordinal
-            );
+            await PullFailsAsync(node, ImageRegistry.CredentialsPath, "sends damaged content");
             await cluster.Registry.ShellAsync("cp /tmp/layer $(cat /tmp/name)", Cancellation);
 
-            await OnSmallDiskAsync(node, async () =>
-                Assert.Contains("disk is full", await PullAsync(node, ImageRegistry.CredentialsPath, fails: true), StringComparison.Ordinal)
-            );
+            await OnSmallDiskAsync(node, () => PullFailsAsync(node, ImageRegistry.CredentialsPath, "disk is full"));
             await PullAsync(node, ImageRegistry.CredentialsPath, fails: false);
         });
     }
@@ -142,6 +128,9 @@ public sealed class RegistryFaultTests(FreshNodes nodes)
         }
     }
 
+    private static async Task PullFailsAsync(Node node, string? credentials, string reason) =>
+        Assert.Contains(reason, await PullAsync(node, credentials, fails: true), StringComparison.Ordinal);
+
     private static async Task<string> PullAsync(Node node, string? credentials, bool fails)
     {
         string[] file = credentials is null ? [] : ["--credentials", credentials];
@@ -181,11 +170,10 @@ public sealed class RegistryFaultTests(FreshNodes nodes)
         await node.WaitForContainerdAsync(Cancellation);
     }
 
-    private static Task SaysAsync(Node node, string text) => Eventually.HoldsAsync($"the node says '{text}'", Soon, async () =>
-        {
-            var status = (await node.GetAsync("controlplanenodes", node.Name))["status"]!.ToJsonString();
-            return status.Contains(text, StringComparison.Ordinal) ? null : status;
-        });
+    private static Task SaysAsync(Node node, string text) =>
+        Eventually.ContainsAsync($"the node says '{text}'", Soon, text, async () =>
+            (await node.GetAsync("controlplanenodes", node.Name))["status"]!.ToJsonString()
+        );
 
     private static Task<string> ContainersAsync(Node node) => node.BashAsync("ctr -n k8s.io tasks ls -q | sort");
 }

@@ -97,11 +97,9 @@ internal sealed class AccountedWrites : IAsyncDisposable
     private async Task<HashSet<string>> StoredAsync()
     {
         HashSet<string> names = [];
-        await Eventually.HoldsAsync("the list of writes", TimeSpan.FromMinutes(2), async () =>
-        {
-            names = [.. (await _source().ListAsync("configmaps", Namespace)).Select(item => (string)item["metadata"]!["name"]!)];
-            return null;
-        });
+        await Eventually.RetryAsync("the list of writes", TimeSpan.FromMinutes(2), async () =>
+            names = [.. (await _source().ListAsync("configmaps", Namespace)).Select(item => (string)item["metadata"]!["name"]!)]
+        );
         return names;
     }
 

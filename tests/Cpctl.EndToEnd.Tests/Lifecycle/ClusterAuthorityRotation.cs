@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Cpctl.DevCluster.Load;
 using Cpctl.DevCluster.Nodes;
 using Cpctl.EndToEnd.Tests.Rollouts;
@@ -59,7 +58,7 @@ internal static class ClusterAuthorityRotation
         await PodsTrustAsync(first, worker, authority);
         await first.KubectlAsync($"logs pod/{Pod}");
         await first.KubectlAsync($"wait --for=condition=Ready node/{worker.Name} --timeout=60s");
-        var listed = await ListedAsync(first);
+        var listed = await first.CertificatesAsync();
         Assert.Contains(listed, item => (string?)item["node"] == worker.Name && (string?)item["name"] == "kubelet-client");
         await first.KubectlAsync($"delete pod/{Pod} --wait=false");
         Log.Progress.Say($"cluster: {report.Acknowledged} writes acknowledged, {report.Faults().Count} requests failed");
@@ -122,7 +121,4 @@ internal static class ClusterAuthorityRotation
             return seen is [var only] && only == authority ? null : string.Join(", ", seen);
         });
     }
-
-    private static async Task<IEnumerable<JsonNode>> ListedAsync(Node node) =>
-        JsonNode.Parse((await node.CpctlAsync("certs", "list", "-o", "json")).Output)!["items"]!.AsArray().Select(item => item!);
 }

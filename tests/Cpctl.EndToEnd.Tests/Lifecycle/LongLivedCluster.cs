@@ -167,11 +167,9 @@ internal sealed class LongLivedCluster(FreshNodes fresh, SshWorkstation workstat
     private async Task<Oracle> StartOracleAsync()
     {
         Oracle? oracle = null;
-        await Eventually.HoldsAsync("the oracle starts", Limit, async () =>
-        {
-            oracle = await Oracle.StartAsync(ControlPlane, $"{fresh.VirtualAddress}:6443");
-            return null;
-        });
+        await Eventually.RetryAsync("the oracle starts", Limit, async () =>
+            oracle = await Oracle.StartAsync(ControlPlane, $"{fresh.VirtualAddress}:6443")
+        );
         return oracle!;
     }
 }

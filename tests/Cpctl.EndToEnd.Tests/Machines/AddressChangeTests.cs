@@ -12,15 +12,17 @@ public sealed class AddressChangeTests(SharedCluster cluster)
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
+    private Node First => cluster.Nodes[0];
+
     [Fact]
     public async Task Address_ChangesAndChangesBackAtAReboot_TheNodeIsAVoterAtEachAndNoWriteIsLost()
     {
         var fourth = await cluster.AddAsync("cp4");
         try
         {
-            await cluster.Installer.JoinAsync(cluster.Nodes[0], [fourth], cancellationToken: Cancellation);
+            await cluster.Installer.JoinAsync(First, [fourth], cancellationToken: Cancellation);
             await ControlPlaneHealth.IsWholeAsync([.. cluster.Nodes, fourth]);
-            var writes = new AcknowledgedWrites(cluster.Nodes[0], "moved");
+            var writes = new AcknowledgedWrites(First, "moved");
             await writes.StartAsync(cluster.Nodes[1]);
 
             await fourth.BashAsync(Readdress(fourth.Address, cluster.UnusedAddress));
@@ -56,16 +58,16 @@ public sealed class AddressChangeTests(SharedCluster cluster)
         Log.Progress.Say($"everything is well after {watch.Elapsed.TotalSeconds:0.0} s");
         foreach (var port in new[] { 6443, 2379, 2380, 10250 })
         {
-            var names = await cluster
-                .Nodes[0]
-                .BashAsync($"openssl s_client -connect {address}:{port} </dev/null 2>/dev/null | openssl x509 -noout -ext subjectAltName");
+            var names = await First.BashAsync(
+                $"openssl s_client -connect {address}:{port} </dev/null 2>/dev/null | openssl x509 -noout -ext subjectAltName"
+            );
             Assert.Contains($"IP Address:{address}", names, StringComparison.Ordinal);
         }
     }
 
     private async Task<string?> MemberProblemAsync(Node node, string address)
     {
-        var members = JsonNode.Parse(await cluster.Nodes[0].EtcdctlAsync("member list -w json"))!["members"]!.AsArray();
+        var members = JsonNode.Parse(await First.EtcdctlAsync("member list -w json"))!["members"]!.AsArray();
         var member = members.Single(member => (string?)member!["name"] == node.Name)!;
         var urls = member["peerURLs"]!
             .AsArray()
@@ -75,28 +77,24 @@ public sealed class AddressChangeTests(SharedCluster cluster)
             .ToList();
         if (urls is not [var only] || only != address)
             return $"its member is listed at {string.Join(", ", urls)}";
-        var health = await cluster
-            .Nodes[0]
-            .BashAsync(
-                "curl -s --max-time 2 --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/healthcheck-client.crt "
-                    + $"--key /etc/kubernetes/pki/etcd/healthcheck-client.key https://{address}:2379/health || true"
-            );
+        var health = await First.BashAsync(
+            "curl -s --max-time 2 --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/healthcheck-client.crt "
+                + $"--key /etc/kubernetes/pki/etcd/healthcheck-client.key https://{address}:2379/health || true"
+        );
         return health.Contains("\"true\"", StringComparison.Ordinal) ? null : $"etcd there: {health}";
     }
 
     private async Task<string?> ServiceProblemAsync(string address)
     {
-        var endpoints = await cluster
-            .Nodes[0]
-            .KubectlAsync("get endpoints kubernetes -n default -o jsonpath={.subsets[*].addresses[*].ip}");
+        var endpoints = await First.KubectlAsync("get endpoints kubernetes -n default -o jsonpath={.subsets[*].addresses[*].ip}");
         return endpoints.Split(' ').Contains(address) ? null : $"the API's Service leads to {endpoints}";
     }
 
     private async Task<string?> NodeProblemAsync(Node node, string address)
     {
-        var known = await cluster
-            .Nodes[0]
-            .KubectlAsync($"get node {node.Name} -o jsonpath='{{.status.addresses[?(@.type==\"InternalIP\")].address}}'");
+        var known = await First.KubectlAsync(
+            $"get node {node.Name} -o jsonpath='{{.status.addresses[?(@.type==\"InternalIP\")].address}}'"
+        );
         return known == address ? null : $"its Node is at {known}";
     }
 

@@ -63,11 +63,7 @@ public sealed class EndpointMoveTests(FreshNodes nodes)
         }
         finally
         {
-            foreach (var node in all)
-            {
-                await Evidence.KeepAsync(node);
-                await nodes.RemoveAsync(node);
-            }
+            await nodes.KeepEvidenceAndRemoveAsync(all);
         }
     }
 

@@ -15,10 +15,8 @@ public sealed class GracefulShutdownTests(SharedCluster cluster)
     {
         var (edit, node) = (cluster.Edit(), cluster.Nodes[2]);
         await SetPeriodAsync("30s");
-        await Eventually.HoldsAsync("the kubelet delays shutdowns", TimeSpan.FromMinutes(2), async () =>
-            await node.BashAsync("systemd-inhibit --list") is var locks && locks.Contains("kubelet", StringComparison.Ordinal)
-                ? null
-                : locks
+        await Eventually.ContainsAsync("the kubelet delays shutdowns", TimeSpan.FromMinutes(2), "kubelet", () =>
+            node.BashAsync("systemd-inhibit --list")
         );
         await node.BashAsync("touch /run/before-the-reboot");
         var lines = (await node.BashAsync("wc -l < /var/lib/cpctl/journal/agent.jsonl")).Trim();
@@ -26,11 +24,9 @@ public sealed class GracefulShutdownTests(SharedCluster cluster)
 
         await node.BashAsync("systemd-run --on-active=1 --timer-property=AccuracySec=100ms systemctl reboot");
 
-        await Eventually.HoldsAsync($"{node.Name} has booted", TimeSpan.FromMinutes(4), async () =>
-        {
-            await node.BashAsync("test ! -e /run/before-the-reboot");
-            return null;
-        });
+        await Eventually.RetryAsync($"{node.Name} has booted", TimeSpan.FromMinutes(4), () =>
+            node.BashAsync("test ! -e /run/before-the-reboot")
+        );
         await ControlPlaneHealth.IsWholeAsync(cluster.Nodes);
         var report = await load.StopAsync(TimeSpan.Zero, Cancellation);
 

@@ -12,9 +12,8 @@ public sealed class KubeletPackageTests(FreshNodes nodes)
         $"mkdir -p /etc/kubernetes/manifests; touch {Keep}; systemctl daemon-reload; systemctl enable --now kubelet";
 
     [Fact]
-    public Task Bootstrap_KubeletInACrashLoop_FailsWithItsJournal() => nodes.WithNodesAsync(["loop1"], async added =>
+    public Task Bootstrap_KubeletInACrashLoop_FailsWithItsJournal() => nodes.WithNodeAsync("loop1", async node =>
         {
-            var node = added[0];
             await nodes.WriteConfigurationAsync(node);
             await node.WriteFileAsync(
                 "/etc/systemd/system/kubelet.service.d/99-typo.conf",
@@ -26,18 +25,15 @@ public sealed class KubeletPackageTests(FreshNodes nodes)
 
             var result = await node.CpctlAsync("bootstrap", "--config", ControlPlaneFile.Path);
 
-            Assert.Equal(1, result.ExitCode);
-            Assert.Contains("error: the kubelet exits again and again", result.Error, StringComparison.Ordinal);
-            Assert.Contains("unknown flag: --no-such-flag", result.Error, StringComparison.Ordinal);
+            result.FailsWith(1, "error: the kubelet exits again and again", "unknown flag: --no-such-flag");
         });
 
     /// <summary>Other tests install on nodes that also have the drop-in of kubeadm's package.</summary>
     [Fact]
     [Trait("Category", "Full")]
     public Task Bootstrap_PackagedKubeletWithoutKubeadm_TakesItOver_AndResetLeavesThePackagesFile() =>
-        nodes.WithNodesAsync(["package1"], async added =>
+        nodes.WithNodeAsync("package1", async node =>
         {
-            var node = added[0];
             await nodes.WriteConfigurationAsync(node);
             await node.BashAsync("rm -f {/etc,/lib,/usr/lib}/systemd/system/kubelet.service.d/10-kubeadm.conf");
             await node.BashAsync(Enable);

@@ -21,8 +21,7 @@ public sealed class LocalEndpointTests(FreshNodes nodes)
             await UsesAsync(worker, before);
 
             await worker.BashAsync($"pkill -STOP -x cpctl; truncate --size 85 {ServersFile}");
-            await worker.KillAsync(Cancellation);
-            await worker.StartAsync(Cancellation);
+            await worker.PowerCycleAsync();
             await UsesAsync(worker, before);
 
             await worker.KillAsync(Cancellation);

@@ -123,10 +123,8 @@ public sealed class MachineFaultTests(FreshNodes nodes)
         );
 
     private static Task DescribesAsync(Node from, Node node, string text) =>
-        Eventually.HoldsAsync($"{node.Name}: {text}", Limit, async () =>
-            (await from.CpctlAsync("node", "describe", node.Name)).Output is var said && said.Contains(text, StringComparison.Ordinal)
-                ? null
-                : said
+        Eventually.ContainsAsync($"{node.Name}: {text}", Limit, text, async () =>
+            (await from.CpctlAsync("node", "describe", node.Name)).Output
         );
 
     private Task WithPoolAsync(Func<Node, Node[], TestPool, Task> test) => nodes.WithNodesAsync(["cp1", "w1", "w2"], async all =>

@@ -66,11 +66,9 @@ public sealed class MachineTests(SharedCluster cluster)
 
         await pool.RemoveAsync(node);
 
-        await Eventually.HoldsAsync("the machine service has nothing left to do", TimeSpan.FromMinutes(3), async () =>
-        {
-            await node.BashAsync("test ! -e /var/lib/cpctl/machine/request.json && test ! -e /etc/shipper/token");
-            return null;
-        });
+        await Eventually.RetryAsync("the machine service has nothing left to do", TimeSpan.FromMinutes(3), () =>
+            node.BashAsync("test ! -e /var/lib/cpctl/machine/request.json && test ! -e /etc/shipper/token")
+        );
         Assert.Equal(before, await node.BashAsync(Look));
         Assert.Null((await first.GetAsync("nodes", node.Name))["spec"]?["unschedulable"]);
         await first.KubectlAsync("delete nodepool/configured secret/shipper -n cpctl-system");

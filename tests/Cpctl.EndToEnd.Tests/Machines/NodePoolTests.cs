@@ -81,11 +81,7 @@ public sealed class NodePoolTests(SharedCluster cluster)
     private static async Task HaveAsync(Node from, Node[] nodes, string expected)
     {
         foreach (var node in nodes)
-        {
-            await Eventually.HoldsAsync($"{node.Name} has \"{expected}\"", Limit, async () =>
-                await SettingsAsync(from, node) is var found && found == expected ? null : found
-            );
-        }
+            await Eventually.EqualsAsync($"{node.Name} has \"{expected}\"", Limit, expected, () => SettingsAsync(from, node));
     }
 
     /// <summary>Returns the Node's pod capacity and the value of the label that the NodePool sets.</summary>

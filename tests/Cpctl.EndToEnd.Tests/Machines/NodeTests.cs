@@ -8,15 +8,13 @@ namespace Cpctl.EndToEnd.Tests.Machines;
 [Trait("Category", "Nodes")]
 public sealed class NodeTests(FreshNodes nodes)
 {
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
     [Fact]
     public async Task Exec_InputAndExitCode_PassUnchanged()
     {
         var node = await nodes.BareAsync();
-        var result = await node.ExecAsync(
-            ["sh", "-c", "cat; echo trouble >&2; exit 7"],
-            "one\ntwo",
-            cancellationToken: TestContext.Current.CancellationToken
-        );
+        var result = await node.ExecAsync(["sh", "-c", "cat; echo trouble >&2; exit 7"], "one\ntwo", cancellationToken: Cancellation);
         Assert.Equal((7, "one\ntwo", "trouble\n"), (result.ExitCode, result.Output, result.Error));
     }
 
@@ -47,17 +45,16 @@ public sealed class NodeTests(FreshNodes nodes)
     [Fact]
     public async Task Packet_ForAnotherNetwork_IsRejected()
     {
-        var cancellationToken = TestContext.Current.CancellationToken;
         var node = await nodes.BareAsync();
         using var other = new Cluster(TestClusters.Outside, Log.Progress);
         try
         {
-            await other.AddLoadBalancerAsync(nodes.Toolchain, cancellationToken);
+            await other.AddLoadBalancerAsync(nodes.Toolchain, Cancellation);
 
             // Without the rules the first would time out, and this machine would answer the second.
             foreach (var address in new[] { other.LoadBalancer.Address, other.Settings.SubnetPrefix + ".1" })
             {
-                var ping = await node.ExecAsync(["ping", "-c", "1", "-W", "5", address], cancellationToken: cancellationToken);
+                var ping = await node.ExecAsync(["ping", "-c", "1", "-W", "5", address], cancellationToken: Cancellation);
                 Assert.Contains("Destination Port Unreachable", ping.Output, StringComparison.Ordinal);
             }
         }
@@ -83,9 +80,8 @@ public sealed class NodeTests(FreshNodes nodes)
             mkdir $group; (sleep 1000 >/dev/null 2>&1 & echo $! > $group/tasks); echo FROZEN > $group/freezer.state
             """
         );
-        await node.KillAsync(TestContext.Current.CancellationToken);
-        await node.StartAsync(TestContext.Current.CancellationToken);
-        await node.WaitForContainerdAsync(TestContext.Current.CancellationToken);
+        await node.PowerCycleAsync();
+        await node.WaitForContainerdAsync(Cancellation);
 
         Assert.Equal(address, await node.BashAsync("hostname -i"));
         Assert.Equal(
@@ -104,10 +100,10 @@ public sealed class NodeTests(FreshNodes nodes)
     {
         var node = await nodes.AddAsync("snapshot1");
         await node.BashAsync("echo before > /var/lib/etcd/mark");
-        using var snapshot = await ClusterSnapshot.TakeAsync([node], TestContext.Current.CancellationToken);
+        using var snapshot = await ClusterSnapshot.TakeAsync([node], Cancellation);
         await node.BashAsync("echo after > /var/lib/etcd/mark; touch /etc/kubernetes/new");
 
-        await snapshot.RestoreAsync(TestContext.Current.CancellationToken);
+        await snapshot.RestoreAsync(Cancellation);
 
         Assert.Equal("before\n", await node.BashAsync("cat /var/lib/etcd/mark; ls /etc/kubernetes/new 2>/dev/null || true"));
         await nodes.RemoveAsync(node);
@@ -117,7 +113,7 @@ public sealed class NodeTests(FreshNodes nodes)
     public async Task Containerd_Killed_RunsAgain()
     {
         var node = await nodes.BareAsync();
-        await node.Services.SignalAsync(NodeServices.Containerd, "KILL", TestContext.Current.CancellationToken);
-        await node.WaitForContainerdAsync(TestContext.Current.CancellationToken);
+        await node.Services.SignalAsync(NodeServices.Containerd, "KILL", Cancellation);
+        await node.WaitForContainerdAsync(Cancellation);
     }
 }

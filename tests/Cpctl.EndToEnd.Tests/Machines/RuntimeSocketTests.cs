@@ -13,10 +13,7 @@ public sealed class RuntimeSocketTests(FreshNodes nodes)
     private const string Root = "/var/lib/containerd/second";
 
     [Fact]
-    public async Task Bootstrap_SecondContainerd_RunsTheControlPlaneThere()
-    {
-        var node = await nodes.AddAsync("socket1");
-        try
+    public Task Bootstrap_SecondContainerd_RunsTheControlPlaneThere() => nodes.WithNodeAsync("socket1", async node =>
         {
             await nodes.WriteConfigurationAsync(node);
             await node.BashAsync(
@@ -35,11 +32,5 @@ public sealed class RuntimeSocketTests(FreshNodes nodes)
             await ControlPlaneHealth.IsWholeAsync([node]);
             Assert.Equal("", (await node.BashAsync("ctr -n k8s.io tasks ls -q")).Trim());
             Assert.NotEqual("", (await node.BashAsync($"ctr --address {Socket} -n k8s.io tasks ls -q")).Trim());
-        }
-        finally
-        {
-            await Evidence.KeepAsync(node);
-            await nodes.RemoveAsync(node);
-        }
-    }
+        });
 }

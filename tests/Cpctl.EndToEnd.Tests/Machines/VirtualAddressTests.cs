@@ -130,15 +130,12 @@ public sealed class VirtualAddressTests(FreshNodes nodes)
         );
         var result = await node.CpctlAsync("bootstrap", "--config", ControlPlaneFile.Path);
         Log.Progress.Say(result.Error);
-        Assert.Equal(exitCode, result.ExitCode);
-        Assert.Contains(reason, result.Error, StringComparison.Ordinal);
+        result.FailsWith(exitCode, reason);
         Assert.False(await InstalledNodes.IsInstalledAsync(node, Cancellation));
     }
 
     private static async Task<string> MacAsync(Node node) => (await node.BashAsync("cat /sys/class/net/eth0/address")).Trim();
 
     private static Task StatusSaysAsync(Node node, string text) =>
-        Eventually.HoldsAsync($"the status says {text}", Limit, async () =>
-            (await node.CpctlAsync("status")).Output is var status && status.Contains(text, StringComparison.Ordinal) ? null : status
-        );
+        Eventually.ContainsAsync($"the status says {text}", Limit, text, async () => (await node.CpctlAsync("status")).Output);
 }

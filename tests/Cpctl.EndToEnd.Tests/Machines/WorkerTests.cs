@@ -53,8 +53,7 @@ public sealed class WorkerTests(SharedCluster cluster)
 
         var refused = await worker.CpctlAsync(join);
 
-        Assert.Equal(1, refused.ExitCode);
-        Assert.Contains("Set SystemdCgroup = false", refused.Error, StringComparison.Ordinal);
+        refused.FailsWith(1, "Set SystemdCgroup = false");
         await worker.BashAsync("sed -i 's/SystemdCgroup = true/SystemdCgroup = false/' /etc/containerd/config.toml");
         await worker.Services.RestartAsync(NodeServices.Containerd, TestContext.Current.CancellationToken);
         (await worker.CpctlAsync(join)).EnsureSuccess();

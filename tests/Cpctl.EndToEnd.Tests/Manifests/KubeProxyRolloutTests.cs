@@ -24,8 +24,8 @@ public sealed class KubeProxyRolloutTests(SharedCluster cluster)
 
             (await node.CpctlAsync("rollout", "resume")).EnsureSuccess();
             await WatchAsync(1, "ImagePullBackOff");
-            await Eventually.HoldsAsync("every node has the previous kube-proxy", TimeSpan.FromMinutes(3), async () =>
-                await node.KubectlAsync(Images) is var found && found == before ? null : found
+            await Eventually.EqualsAsync("every node has the previous kube-proxy", TimeSpan.FromMinutes(3), before, () =>
+                node.KubectlAsync(Images)
             );
         }
         finally

@@ -84,17 +84,15 @@ public sealed class ManifestsTests(SharedCluster cluster) : IAsyncLifetime
 
         await HasConditionAsync("True ObjectsKept", "Namespace manifests-test");
         // Deletions wait until the operator has validated the edited spec, and the condition can come first.
-        await Eventually.HoldsAsync("the objects are deleted", WaitLimit, async () =>
-            await Node.KubectlAsync("-n manifests-test get widgets,services -o name") is { Length: > 0 } left ? left : null
+        await Eventually.IsEmptyAsync("the objects are deleted", WaitLimit, () =>
+            Node.KubectlAsync("-n manifests-test get widgets,services -o name")
         );
         Assert.Equal(revision, (await Node.ControlPlaneAsync())["status"]!["latestRevision"]?.ToString());
     }
 
     private Task HasWidgetAsync(string size) =>
-        Eventually.HoldsAsync($"a {size} widget", WaitLimit, async () =>
-            await Node.KubectlAsync("-n manifests-test get widgets first -o jsonpath='{.spec.size}'") is var found && found == size
-                ? null
-                : found
+        Eventually.EqualsAsync($"a {size} widget", WaitLimit, size, () =>
+            Node.KubectlAsync("-n manifests-test get widgets first -o jsonpath='{.spec.size}'")
         );
 
     private Task HasConditionAsync(string state, string message) => Eventually.HoldsAsync($"{state}: {message}", WaitLimit, async () =>

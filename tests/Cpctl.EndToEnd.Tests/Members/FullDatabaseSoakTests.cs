@@ -23,18 +23,14 @@ public sealed class FullDatabaseSoakTests(FreshNodes nodes)
             await node.BashAsync("cpctl etcd make-room --keep 1s");
 
             // The API server may not have reconnected to the restarted etcd yet.
-            await Eventually.HoldsAsync("the larger quota to be accepted", TimeSpan.FromMinutes(1), async () =>
-            {
-                await node.KubectlAsync(
-                    $"patch controlplane cluster --type merge -p 'spec: {{etcd: {{quotaBackendBytes: {RaisedQuota}}}}}'"
-                );
-                return null;
-            });
-            await Eventually.HoldsAsync("etcd to run with the larger quota", TimeSpan.FromMinutes(3), async () =>
-                (await node.BashAsync("cat /etc/kubernetes/manifests/etcd-r*.yaml")) is var manifests
-                && manifests.Contains($"--quota-backend-bytes={RaisedQuota}", StringComparison.Ordinal)
-                    ? null
-                    : manifests
+            await Eventually.RetryAsync("the larger quota to be accepted", TimeSpan.FromMinutes(1), () =>
+                node.KubectlAsync($"patch controlplane cluster --type merge -p 'spec: {{etcd: {{quotaBackendBytes: {RaisedQuota}}}}}'")
+            );
+            await Eventually.ContainsAsync(
+                "etcd to run with the larger quota",
+                TimeSpan.FromMinutes(3),
+                $"--quota-backend-bytes={RaisedQuota}",
+                () => node.BashAsync("cat /etc/kubernetes/manifests/etcd-r*.yaml")
             );
             await FullNode.WritesWorkAsync(node);
             await ControlPlaneHealth.IsWholeAsync([node]);

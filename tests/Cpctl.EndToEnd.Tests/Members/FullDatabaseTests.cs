@@ -59,16 +59,10 @@ public sealed class FullDatabaseTests(FreshNodes nodes)
         });
 
     private static Task PrintsAsync(Node node, string command, string text) =>
-        Eventually.HoldsAsync($"`{command}` to print {text}", Limit, async () =>
-            await node.BashAsync(command) is var output && output.Contains(text, StringComparison.Ordinal) ? null : output
-        );
+        Eventually.ContainsAsync($"`{command}` to print {text}", Limit, text, () => node.BashAsync(command));
 
     private static Task KubectlSucceedsAsync(Node node, string arguments) =>
-        Eventually.HoldsAsync($"`kubectl {arguments}` to succeed", Limit, async () =>
-        {
-            await node.KubectlAsync(arguments);
-            return null;
-        });
+        Eventually.RetryAsync($"`kubectl {arguments}` to succeed", Limit, () => node.KubectlAsync(arguments));
 
     /// <summary>The writer is a unit on the node. It ends when a paused Deployment, which stands for its pods, is scaled down.</summary>
     private static Task<string> StartWriterAsync(Node node, string verb, string name, string fields) =>

@@ -11,29 +11,18 @@ internal static class FullNode
     /// <summary>A key pattern that gives a new key for each write, so that compaction frees nothing.</summary>
     public const string Needed = "/full/$i-$RANDOM";
 
-    public static async Task WithFullNodeAsync(this FreshNodes nodes, string name, string key, Func<Node, Task> checks)
-    {
-        var node = await nodes.AddAsync(name);
-        try
+    public static Task WithFullNodeAsync(this FreshNodes nodes, string name, string key, Func<Node, Task> checks) =>
+        nodes.WithNodeAsync(name, async node =>
         {
             await nodes.WriteConfigurationAsync(node, change: file => file["spec"]!["etcd"]!["quotaBackendBytes"] = Quota);
             var bootstrap = await node.CpctlAsync("bootstrap", "--config", "/etc/cpctl/cluster.yaml");
             Assert.True(bootstrap.ExitCode == 0, bootstrap.Error);
             Assert.Contains("database space exceeded", await FillAsync(node, key), StringComparison.Ordinal);
             await checks(node);
-        }
-        finally
-        {
-            await Evidence.KeepAsync(node);
-            await nodes.RemoveAsync(node);
-        }
-    }
-
-    public static Task WritesWorkAsync(Node node) => Eventually.HoldsAsync("writes to work again", TimeSpan.FromMinutes(3), async () =>
-        {
-            await node.EtcdctlAsync("put /full-after works");
-            return null;
         });
+
+    public static Task WritesWorkAsync(Node node) =>
+        Eventually.RetryAsync("writes to work again", TimeSpan.FromMinutes(3), () => node.EtcdctlAsync("put /full-after works"));
 
     /// <summary>
     /// Writes one megabyte at a time until etcd reports its quota exceeded, at most twice the quota. A key without $i creates only history.

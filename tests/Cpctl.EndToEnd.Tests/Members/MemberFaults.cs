@@ -6,8 +6,6 @@ namespace Cpctl.EndToEnd.Tests.Members;
 /// <summary>Injects faults into one node's etcd member.</summary>
 internal static class MemberFaults
 {
-    private const string Data = "/var/lib/etcd";
-
     /// <summary>Stops the node, changes its etcd data, and starts it.</summary>
     /// <param name="node">The node.</param>
     /// <param name="script">bash, in the data directory as this machine sees it.</param>

@@ -101,14 +101,10 @@ public sealed class ReplacementTests(SharedCluster cluster)
     /// </summary>
     private static async Task BootsAndDoesNothingAsync(Node removed)
     {
-        await Eventually.HoldsAsync("the node knows that it was removed", TimeSpan.FromMinutes(1), async () =>
-            await removed.BashAsync("cat /var/lib/cpctl/agent-state.json") is var state
-            && state.Contains("\"hasLeft\": true", StringComparison.Ordinal)
-                ? null
-                : state
+        await Eventually.ContainsAsync("the node knows that it was removed", TimeSpan.FromMinutes(1), "\"hasLeft\": true", () =>
+            removed.BashAsync("cat /var/lib/cpctl/agent-state.json")
         );
-        await removed.KillAsync(Cancellation);
-        await removed.StartAsync(Cancellation);
+        await removed.PowerCycleAsync();
         await Eventually.HoldsAsync("only the agent runs on the removed node", TimeSpan.FromMinutes(2), async () =>
         {
             var found = await removed.BashAsync(

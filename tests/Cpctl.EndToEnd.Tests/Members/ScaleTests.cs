@@ -45,11 +45,7 @@ public sealed class ScaleTests(FreshNodes fresh)
         }
         finally
         {
-            foreach (var node in nodes)
-            {
-                await Evidence.KeepAsync(node);
-                await fresh.RemoveAsync(node);
-            }
+            await fresh.KeepEvidenceAndRemoveAsync(nodes);
         }
     }
 

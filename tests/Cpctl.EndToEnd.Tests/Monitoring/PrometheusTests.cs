@@ -1,6 +1,5 @@
 using System.Net;
 using System.Net.Http.Headers;
-using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.DevCluster.Nodes;
 using Cpctl.KubeClient.Access;
@@ -92,14 +91,5 @@ public sealed class PrometheusTests(SharedCluster cluster) : IAsyncLifetime
         return answer.StatusCode;
     }
 
-    private async Task<string> TokenAsync(string account) =>
-        (string)
-            JsonNode.Parse(
-                await Node.BashAsync(
-                    $$$"""
-                    echo '{"apiVersion":"authentication.k8s.io/v1","kind":"TokenRequest","spec":{"expirationSeconds":3600}}' \
-                      | kubectl --kubeconfig /etc/kubernetes/admin.conf create --raw /api/v1/namespaces/default/serviceaccounts/{{{account}}}/token -f -
-                    """
-                )
-            )!["status"]!["token"]!;
+    private Task<string> TokenAsync(string account) => Node.RequestTokenAsync("default", account, seconds: 3600);
 }

@@ -24,9 +24,8 @@ public sealed class OverviewTests(FreshNodes fresh)
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public Task Views_OfOneNode_FollowARolloutKeepTextAsTextAndSurviveTheApi() => fresh.WithNodesAsync(["cp1"], async nodes =>
+    public Task Views_OfOneNode_FollowARolloutKeepTextAsTextAndSurviveTheApi() => fresh.WithNodeAsync("cp1", async node =>
         {
-            var node = nodes[0];
             await fresh.VirtualAddressInstaller.BootstrapAsync(node, cancellationToken: Cancel);
             await using var browser = await OverviewBrowser.StartAsync(fresh.Toolchain, node);
             var (lines, page) = (new ConcurrentQueue<string>(), await browser.NewPageAsync());
@@ -140,9 +139,8 @@ public sealed class OverviewTests(FreshNodes fresh)
 
     [Fact]
     [Trait("Category", "Full")]
-    public Task Page_OfAThousandWorkersInSeveralTabs_HasOneWatchForEachKind() => fresh.WithNodesAsync(["cp1"], async nodes =>
+    public Task Page_OfAThousandWorkersInSeveralTabs_HasOneWatchForEachKind() => fresh.WithNodeAsync("cp1", async node =>
         {
-            var node = nodes[0];
             await fresh.VirtualAddressInstaller.BootstrapAsync(node, cancellationToken: Cancel);
             await node.WriteFileAsync(
                 "/root/workers.yaml",

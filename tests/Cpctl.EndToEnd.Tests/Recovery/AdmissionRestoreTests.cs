@@ -26,8 +26,7 @@ public sealed class AdmissionRestoreTests(FreshNodes nodes)
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(6);
 
     [Fact]
-    public Task Restore_TheWebhookIsLost_StartsItsPodAndEnforcesAdmissionAgain() =>
-        nodes.WithNodesAsync(["gated1"], machines => RestoreAsync(machines[0]));
+    public Task Restore_TheWebhookIsLost_StartsItsPodAndEnforcesAdmissionAgain() => nodes.WithNodeAsync("gated1", RestoreAsync);
 
     private static string Webhook(WebhookServer server) =>
         $$"""
@@ -61,20 +60,17 @@ public sealed class AdmissionRestoreTests(FreshNodes nodes)
             """;
 
     private static Task IsDeniedAsync(Node node, string what, string denial) =>
-        Eventually.HoldsAsync($"{what} is denied", Limit, async () =>
-        {
-            var answer = await node.KubectlAsync($"create {what} --dry-run=server 2>&1 || true");
-            return answer.Contains(denial, StringComparison.Ordinal) ? null : answer;
-        });
+        Eventually.ContainsAsync($"{what} is denied", Limit, denial, () =>
+            node.KubectlAsync($"create {what} --dry-run=server 2>&1 || true")
+        );
 
     private async Task RestoreAsync(Node node)
     {
-        await using var server = new WebhookServer(node.Address[..node.Address.LastIndexOf('.')] + ".1");
+        await using var server = new WebhookServer(node.Gateway());
         await server.StartAsync();
         await nodes.Installer.BootstrapAsync(node, cancellationToken: TestContext.Current.CancellationToken);
         await node.ApplyAsync($"{Policy}\n---\n{Webhook(server)}");
-        var recipient = (await node.CpctlAsync("backup", "keygen", "-o", CarriedFiles.Key)).EnsureSuccess().Output.Trim();
-        (await node.CpctlAsync("backup", "create", "-r", recipient, "-o", CarriedFiles.Bundle)).EnsureSuccess();
+        await node.BackUpWithNewKeyAsync(CarriedFiles.Key, CarriedFiles.Bundle);
         (await node.CpctlAsync("reset", "--yes")).EnsureSuccess();
         server.IsLost = true;
 
@@ -93,14 +89,12 @@ public sealed class AdmissionRestoreTests(FreshNodes nodes)
 
         await IsDeniedAsync(node, $"configmap {WebhookServer.Forbidden}", "denied the request");
         await IsDeniedAsync(node, "secret generic any", "with binding 'no-secrets' denied request");
-        await Eventually.HoldsAsync("the webhook fails closed again", Limit, async () =>
-        {
-            var stored = await node.KubectlAsync(
+        await Eventually.EqualsAsync("the webhook fails closed again", Limit, "Fail 20", () =>
+            node.KubectlAsync(
                 "get validatingwebhookconfiguration gate "
                     + "-o jsonpath='{.webhooks[0].failurePolicy} {.webhooks[0].timeoutSeconds}{.metadata.labels}'"
-            );
-            return stored == "Fail 20" ? null : stored;
-        });
+            )
+        );
         await node.KubectlAsync("create configmap allowed");
     }
 }

@@ -31,7 +31,7 @@ internal sealed class BackupBucket(TestAuthority authority, S3Server server) : I
     /// <param name="backup">The fields of spec.backup besides the destination and the recipients.</param>
     public static async Task<BackupBucket> StartWithAsync(Node node, JsonObject backup)
     {
-        var gateway = node.Address[..node.Address.LastIndexOf('.')] + ".1";
+        var gateway = node.Gateway();
         var authority = new TestAuthority(gateway);
         var bucket = new BackupBucket(authority, await S3Server.StartAsync(authority, gateway));
         try
@@ -117,7 +117,7 @@ internal sealed class BackupBucket(TestAuthority authority, S3Server server) : I
     {
         await node.BashAsync($"rm -f {Key}");
         await SetSecretAsync(node, S3Server.Secret);
-        backup["recipients"] = new JsonArray((await node.CpctlAsync("backup", "keygen", "-o", Key)).EnsureSuccess().Output.Trim());
+        backup["recipients"] = new JsonArray(await node.CreateRecoveryKeyAsync(Key));
         backup["destination"] = new JsonObject
         {
             ["directory"] = null,

@@ -13,8 +13,7 @@ internal static class CarriedFiles
     /// <summary>Creates a backup bundle and its key on one node, and copies both to another.</summary>
     public static async Task CarryBundleAsync(Node from, Node to)
     {
-        var recipient = (await from.CpctlAsync("backup", "keygen", "-o", Key)).EnsureSuccess().Output.Trim();
-        (await from.CpctlAsync("backup", "create", "-r", recipient, "-o", Bundle)).EnsureSuccess();
+        await from.BackUpWithNewKeyAsync(Key, Bundle);
         await CarryAsync(from, to, Key, Bundle);
     }
 

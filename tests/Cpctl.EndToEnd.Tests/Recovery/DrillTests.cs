@@ -20,13 +20,10 @@ public sealed class DrillTests(FreshNodes nodes)
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Drill_ByCommandAndBySchedule_PassesTellsWhatIsWrongAndLeavesNothing()
-    {
-        var node = await nodes.AddAsync("drill1");
-        try
+    public Task Drill_ByCommandAndBySchedule_PassesTellsWhatIsWrongAndLeavesNothing() => nodes.WithNodeAsync("drill1", async node =>
         {
             await nodes.Installer.BootstrapAsync(node, cancellationToken: Cancellation);
-            var recipient = (await node.CpctlAsync("backup", "keygen", "-o", Key)).EnsureSuccess().Output.Trim();
+            var recipient = await node.CreateRecoveryKeyAsync(Key);
             await node.BashAsync(
                 "export KUBECONFIG=/etc/kubernetes/admin.conf; for i in $(seq 1 60); do kubectl create secret generic s$i --from-literal=value=hunter$i > /dev/null; done"
             );
@@ -36,13 +33,7 @@ public sealed class DrillTests(FreshNodes nodes)
             await UnreadableSecretAsync(node, recipient);
             await ScheduledAsync(node, recipient);
             await AgentIsKilledAsync(node);
-        }
-        finally
-        {
-            await Evidence.KeepAsync(node);
-            await nodes.RemoveAsync(node);
-        }
-    }
+        });
 
     private static async Task GoodBundleAsync(Node node, string recipient)
     {
@@ -90,9 +81,7 @@ public sealed class DrillTests(FreshNodes nodes)
         await node.EtcdctlAsync("del /registry/secrets/default/lost");
         var drill = await node.CpctlAsync("backup", "verify", "/root/lost.tar.age", "--identity", Key, "--drill");
         await node.WriteFileAsync("/var/log/tests/drill-lost", drill.Error, Cancellation);
-        Assert.Equal(1, drill.ExitCode);
-        Assert.Contains("Secret default/lost can't be read from the restored data", drill.Error, StringComparison.Ordinal);
-        Assert.Contains("k8s:enc:secretbox:v1:gone", drill.Error, StringComparison.Ordinal);
+        drill.FailsWith(1, "Secret default/lost can't be read from the restored data", "k8s:enc:secretbox:v1:gone");
         await NothingStaysAsync(node);
     }
 
@@ -144,9 +133,7 @@ public sealed class DrillTests(FreshNodes nodes)
         await Eventually.HoldsAsync("the lost drill is told as failed", Soon, async () =>
             (bool?)(await BackupAsync(node, "killed"))["status"]?["drill"]?["passed"] == false ? null : await StandingAsync(node)
         );
-        await Eventually.HoldsAsync("what it left is cleared away", Soon, async () =>
-            (await LeftAsync(node)) is { Length: > 0 } left ? left : null
-        );
+        await Eventually.IsEmptyAsync("what it left is cleared away", Soon, () => LeftAsync(node));
         await Eventually.HoldsAsync("Degraded says so", Soon, () => DegradedAsync(node, "DrillFailed"));
         await node.BashAsync(
             "kubectl --kubeconfig /etc/kubernetes/admin.conf get controlplane cluster -o jsonpath='{.status.conditions[?(@.type==\"Degraded\")]}' > /var/log/tests/drill-degraded"

@@ -74,11 +74,7 @@ public sealed class ForeignRestoreTests(FreshNodes nodes)
         }
         finally
         {
-            foreach (var node in all)
-            {
-                await Evidence.KeepAsync(node);
-                await nodes.RemoveAsync(node);
-            }
+            await nodes.KeepEvidenceAndRemoveAsync(all);
         }
     }
 
@@ -97,16 +93,7 @@ public sealed class ForeignRestoreTests(FreshNodes nodes)
             """
         );
         await NewNamespace.IsCompleteAsync(node, "shop", serviceAccounts: 2);
-        return (string?)
-            JsonNode.Parse(
-                await node.BashAsync(
-                    """
-                    echo '{"apiVersion":"authentication.k8s.io/v1","kind":"TokenRequest","spec":{"expirationSeconds":86400}}' \
-                      | kubectl --kubeconfig /etc/kubernetes/admin.conf create --raw /api/v1/namespaces/shop/serviceaccounts/clerk/token -f -
-                    """
-                )
-            )!["status"]!["token"]
-            ?? throw new InvalidDataException("no token");
+        return await node.RequestTokenAsync("shop", "clerk", seconds: 86400);
     }
 
     /// <summary>Lists the test's objects, and those that controllers created for them, with uid and resource version.</summary>
@@ -148,8 +135,7 @@ public sealed class ForeignRestoreTests(FreshNodes nodes)
     {
         CommandResult refused = await node.CpctlAsync(command);
         Log.Progress.Say(refused.Error);
-        Assert.Equal(code, refused.ExitCode);
-        Assert.Contains(why, refused.Error, StringComparison.Ordinal);
+        refused.FailsWith(code, why);
         return refused.Error;
     }
 

@@ -26,12 +26,11 @@ public sealed class InPlaceTests(FreshNodes nodes)
             var node = all[0];
             await FillAsync(node);
             var then = await ObjectsAsync(node);
-            await BackUpAsync(node);
+            await node.BackUpWithNewKeyAsync(Key, Bundle);
             await ChangeAsync(node);
 
             var plain = await node.CpctlAsync("restore", Bundle, "--identity", Key, "--yes");
-            Assert.Equal(3, plain.ExitCode);
-            Assert.Contains("--in-place", plain.Error, StringComparison.Ordinal);
+            plain.FailsWith(3, "--in-place");
             Assert.Equal(2, (await other.CpctlAsync("restore", "/root/none", "--in-place", "--yes")).ExitCode);
             Assert.Equal(2, (await node.CpctlAsync(Restore)).ExitCode);
             var plan = (await node.CpctlAsync([.. Restore, "--dry-run"])).EnsureSuccess().Output;
@@ -55,7 +54,7 @@ public sealed class InPlaceTests(FreshNodes nodes)
         finally
         {
             all.Add(other);
-            await EndAsync(all);
+            await nodes.KeepEvidenceAndRemoveAsync(all);
         }
     }
 
@@ -68,14 +67,14 @@ public sealed class InPlaceTests(FreshNodes nodes)
             var node = all[0]; // the node behind the endpoint
             await FillAsync(node);
             var then = await ObjectsAsync(node);
-            await BackUpAsync(node);
+            await node.BackUpWithNewKeyAsync(Key, Bundle);
 
             await Log.Progress.StepAsync("a restore with workloads and informers", () => NobodyMissesADeletionAsync(all, then));
             await Log.Progress.StepAsync("a restore that is killed in every phase", () => KilledInEveryPhaseAsync(all, then));
         }
         finally
         {
-            await EndAsync(all);
+            await nodes.KeepEvidenceAndRemoveAsync(all);
         }
     }
 
@@ -247,12 +246,6 @@ public sealed class InPlaceTests(FreshNodes nodes)
                 : $"after {informer.Lists} lists it has {string.Join(", ", known.Except(there, StringComparer.Ordinal).Take(3))} and lacks {string.Join(", ", there.Except(known, StringComparer.Ordinal).Take(3))}";
         });
 
-    private static async Task BackUpAsync(Node node)
-    {
-        var recipient = (await node.CpctlAsync("backup", "keygen", "-o", Key)).EnsureSuccess().Output.Trim();
-        (await node.CpctlAsync("backup", "create", "-r", recipient, "-o", Bundle)).EnsureSuccess();
-    }
-
     private static int Number(string write) => int.Parse(write[(write.LastIndexOf('-') + 1)..], CultureInfo.InvariantCulture);
 
     private async Task<List<Node>> InstallAsync(int count)
@@ -263,14 +256,5 @@ public sealed class InPlaceTests(FreshNodes nodes)
             await nodes.Installer.JoinAsync(all[0], all[1..], cancellationToken: Cancellation);
         await ControlPlaneHealth.IsWholeAsync(all);
         return all;
-    }
-
-    private async Task EndAsync(IEnumerable<Node> all)
-    {
-        foreach (var node in all)
-        {
-            await Evidence.KeepAsync(node);
-            await nodes.RemoveAsync(node);
-        }
     }
 }

@@ -63,7 +63,7 @@ public sealed class PastObjectsTests(SharedCluster cluster)
     [Trait("Category", "Full")]
     public async Task Undelete_OnlyBundlesAndAMovedConversionWebhook_TakesTheNewestBundleThatHasTheObject()
     {
-        var gateway = Node.Address[..Node.Address.LastIndexOf('.')] + ".1";
+        var gateway = Node.Gateway();
         await using var former = new WebhookServer(gateway);
         await using var present = new WebhookServer(gateway);
         await using var shop = new Shop(Node);
@@ -127,8 +127,8 @@ public sealed class PastObjectsTests(SharedCluster cluster)
         var process = await shop.RunAsync($"cpctl backup open {source} > open.env 2> open.log & echo $!");
         try
         {
-            await Eventually.HoldsAsync("the backup is open", TimeSpan.FromMinutes(5), async () =>
-                await shop.RunAsync("test -s open.env || cat open.log - <<< waiting") is { Length: > 0 } log ? log : null
+            await Eventually.IsEmptyAsync("the backup is open", TimeSpan.FromMinutes(5), () =>
+                shop.RunAsync("test -s open.env || cat open.log - <<< waiting")
             );
             var past = await shop.RunAsync(
                 """
@@ -149,9 +149,7 @@ public sealed class PastObjectsTests(SharedCluster cluster)
             await shop.RunAsync($"kill -HUP {process} || true");
         }
 
-        await Eventually.HoldsAsync("nothing is left", TimeSpan.FromMinutes(2), async () =>
-            await shop.RunAsync(Leftovers) is { Length: > 0 } left ? left : null
-        );
+        await Eventually.IsEmptyAsync("nothing is left", TimeSpan.FromMinutes(2), () => shop.RunAsync(Leftovers));
     }
 
     private static async Task WorksAgainAsync(Shop shop, string address)

@@ -113,14 +113,11 @@ public sealed class QuorumTests(FreshNodes nodes)
         await left.KillAtAsync("recovery", "replay", "recover", "quorum", "--yes", "--absent-are-off", Names(others));
 
         await Task.WhenAll(others.Select(node => node.StartAsync(Cancellation)));
-        await Eventually.HoldsAsync("the others to serve", TimeSpan.FromMinutes(2), async () =>
-            await others[0].EtcdctlAsync("endpoint health 2>&1") is var health && health.Contains("is healthy", StringComparison.Ordinal)
-                ? null
-                : health
+        await Eventually.ContainsAsync("the others to serve", TimeSpan.FromMinutes(2), "is healthy", () =>
+            others[0].EtcdctlAsync("endpoint health 2>&1")
         );
         var refused = await left.CpctlAsync("recover", "quorum", "--yes");
-        Assert.Equal(3, refused.ExitCode);
-        Assert.Contains("--abort", refused.Error, StringComparison.Ordinal);
+        refused.FailsWith(3, "--abort");
 
         Log.Progress.Say((await left.CpctlAsync("recover", "quorum", "--abort")).EnsureSuccess().Output);
         await ControlPlaneHealth.IsWholeAsync(all);
@@ -139,9 +136,7 @@ public sealed class QuorumTests(FreshNodes nodes)
             "systemctl stop cpctl-repair && mkdir -p /root/aside && "
                 + "mv /etc/kubernetes/manifests/cpctl-agent-*.yaml /etc/kubernetes/manifests/etcd-*.yaml /root/aside/"
         );
-        await Eventually.HoldsAsync("an etcd that has ended", TimeSpan.FromMinutes(1), async () =>
-            await first.BashAsync("pgrep -x etcd || true") is { Length: > 0 } running ? running : null
-        );
+        await Eventually.IsEmptyAsync("an etcd that has ended", TimeSpan.FromMinutes(1), () => first.BashAsync("pgrep -x etcd || true"));
 
         string[][] commands =
         [
@@ -166,9 +161,7 @@ public sealed class QuorumTests(FreshNodes nodes)
 
         // After the removal the node's etcd has exited, so only the others know that it is no member. The endpoint was this node's address.
         (await others[0].CpctlAsync("node", "remove", first.Name)).EnsureSuccess();
-        await Eventually.HoldsAsync("an etcd that has ended", TimeSpan.FromMinutes(2), async () =>
-            await first.BashAsync("pgrep -x etcd || true") is { Length: > 0 } running ? running : null
-        );
+        await Eventually.IsEmptyAsync("an etcd that has ended", TimeSpan.FromMinutes(2), () => first.BashAsync("pgrep -x etcd || true"));
         (await first.CpctlAsync("reset", "--yes")).EnsureSuccess();
         Assert.Contains(
             "2 of 2 voters are healthy",
@@ -246,11 +239,7 @@ public sealed class QuorumTests(FreshNodes nodes)
         }
         finally
         {
-            foreach (var node in all)
-            {
-                await Evidence.KeepAsync(node);
-                await nodes.RemoveAsync(node);
-            }
+            await nodes.KeepEvidenceAndRemoveAsync(all);
         }
     }
 }

@@ -58,8 +58,7 @@ public sealed class RestoreTests(FreshNodes nodes)
             await CarriedFiles.CarryAsync(old[0], fresh, "/root/old.conf");
 
             var refused = await fresh.CpctlAsync("restore", CarriedFiles.Bundle, "--identity", CarriedFiles.Key, "--yes");
-            Assert.Equal(3, refused.ExitCode);
-            Assert.Contains("the cluster in this backup still runs", refused.Error, StringComparison.Ordinal);
+            refused.FailsWith(3, "the cluster in this backup still runs");
             if (lost == 1)
                 await StopsAlsoAfterARotationAsync(old[0], fresh);
             foreach (var node in old)
@@ -112,11 +111,7 @@ public sealed class RestoreTests(FreshNodes nodes)
         }
         finally
         {
-            foreach (var node in all)
-            {
-                await Evidence.KeepAsync(node);
-                await nodes.RemoveAsync(node);
-            }
+            await nodes.KeepEvidenceAndRemoveAsync(all);
         }
     }
 

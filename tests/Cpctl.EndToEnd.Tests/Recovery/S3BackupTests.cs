@@ -20,10 +20,7 @@ public sealed class S3BackupTests(FreshNodes nodes)
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Backups_ToABucket_AreMadeFetchedAndPruned_AndTroubleIsTold()
-    {
-        var node = await nodes.AddAsync("store1");
-        try
+    public Task Backups_ToABucket_AreMadeFetchedAndPruned_AndTroubleIsTold() => nodes.WithNodeAsync("store1", async node =>
         {
             await nodes.Installer.BootstrapAsync(node, cancellationToken: Cancellation);
             var retention = new JsonObject
@@ -42,9 +39,7 @@ public sealed class S3BackupTests(FreshNodes nodes)
 
             await BackupBucket.SetSecretAsync(node, S3Server.Secret);
             await MadeAsync(node, "three");
-            await Eventually.HoldsAsync("the first is pruned", Soon, async () =>
-                Phase(await BackupAsync(node, "one")) == "Pruned" ? null : await StandingAsync(node)
-            );
+            await HasPhaseAsync(node, "one", "Pruned");
             Assert.DoesNotContain(first, await node.BashAsync($"cpctl backup list {Place}"), StringComparison.Ordinal);
 
             bucket.Server.Kill();
@@ -53,13 +48,7 @@ public sealed class S3BackupTests(FreshNodes nodes)
             Assert.Null(await ConditionAsync(node, "Available", null));
             await node.BashAsync("kubectl --kubeconfig /etc/kubernetes/admin.conf get etcdbackups -o wide > /var/log/tests/s3-objects");
             await NothingTellsTheSecretAsync(node);
-        }
-        finally
-        {
-            await Evidence.KeepAsync(node);
-            await nodes.RemoveAsync(node);
-        }
-    }
+        });
 
     private static async Task FetchAsync(Node node, string file)
     {
@@ -85,17 +74,14 @@ public sealed class S3BackupTests(FreshNodes nodes)
             ["env", .. variables, "cpctl", "restore", $"{Place}/{file}", "--identity", Key, "--dry-run"],
             cancellationToken: Cancellation
         );
-        Assert.Equal(3, refused.ExitCode);
-        Assert.Contains("the cluster in this backup still runs", refused.Error, StringComparison.Ordinal);
+        refused.FailsWith(3, "the cluster in this backup still runs");
         await bare.BashAsync($"rm {Key} /root/store.pem; ! ls -d /tmp/cpctl-bundle-*");
     }
 
     private static async Task<string> MadeAsync(Node node, string name)
     {
         await AskAsync(node, name);
-        await Eventually.HoldsAsync($"backup {name} is made", Soon, async () =>
-            Phase(await BackupAsync(node, name)) == "Succeeded" ? null : await StandingAsync(node)
-        );
+        await HasPhaseAsync(node, name, "Succeeded");
         var status = (await BackupAsync(node, name))["status"]!;
         Assert.Equal((Place, true), ((string?)status["location"], (bool)status["verified"]!));
         return (string)status["file"]!;
@@ -104,9 +90,7 @@ public sealed class S3BackupTests(FreshNodes nodes)
     private static async Task<string> FailedAsync(Node node, string name)
     {
         await AskAsync(node, name);
-        await Eventually.HoldsAsync($"backup {name} fails", Soon, async () =>
-            Phase(await BackupAsync(node, name)) == "Failed" ? null : await StandingAsync(node)
-        );
+        await HasPhaseAsync(node, name, "Failed");
         return (string)(await BackupAsync(node, name))["status"]!["message"]!;
     }
 
@@ -139,7 +123,10 @@ public sealed class S3BackupTests(FreshNodes nodes)
 
     private static Task<JsonNode> BackupAsync(Node node, string name) => node.GetAsync("etcdbackups", name);
 
-    private static Task<string> StandingAsync(Node node) => node.KubectlAsync("get etcdbackups -o wide");
-
-    private static string? Phase(JsonNode backup) => (string?)backup["status"]?["phase"];
+    private static Task HasPhaseAsync(Node node, string name, string phase) =>
+        Eventually.HoldsAsync($"backup {name} is {phase}", Soon, async () =>
+            (string?)(await BackupAsync(node, name))["status"]?["phase"] == phase
+                ? null
+                : await node.KubectlAsync("get etcdbackups -o wide")
+        );
 }

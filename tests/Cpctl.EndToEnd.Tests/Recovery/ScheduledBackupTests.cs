@@ -47,7 +47,7 @@ public sealed class ScheduledBackupTests(SharedCluster cluster)
 
     private async Task ConfigureAsync()
     {
-        var recipient = (await First.CpctlAsync("backup", "keygen", "-o", Key)).EnsureSuccess().Output.Trim();
+        var recipient = await First.CreateRecoveryKeyAsync(Key);
         await Edit.PatchAsync(
             new JsonObject
             {

@@ -54,11 +54,7 @@ internal sealed class Shop(Node node) : IAsyncDisposable
     public async Task BackUpContinuouslyAsync()
     {
         await ScheduleBackupsAsync([]);
-        await Eventually.HoldsAsync("changes are stored", TimeSpan.FromMinutes(6), async () =>
-        {
-            var status = (await node.ControlPlaneAsync())["status"]?["continuousBackup"];
-            return status?["destinations"]?[0]?["storedAt"] is null ? $"status: {status?.ToJsonString()}" : null;
-        });
+        await node.ChangesAreStoredAsync(TimeSpan.FromMinutes(6));
     }
 
     public async Task InstallAsync()
@@ -155,14 +151,13 @@ internal sealed class Shop(Node node) : IAsyncDisposable
         await IsWholeAsync();
     }
 
-    public Task IsWholeAsync() => Eventually.HoldsAsync("the shop runs", TimeSpan.FromMinutes(3), async () =>
-        {
-            var state = await RunAsync(
+    public Task IsWholeAsync() =>
+        Eventually.EqualsAsync("the shop runs", TimeSpan.FromMinutes(3), "1 1 Boundshop-data c2hvcA==", () =>
+            RunAsync(
                 "kubectl -n shop get deployment/web statefulset/db pvc/data-db-0 secret/robot "
                     + "-o jsonpath='{range .items[*]}{.status.readyReplicas}{.status.phase}{.spec.volumeName}{.data.namespace} {end}'"
-            );
-            return state == "1 1 Boundshop-data c2hvcA==" ? null : state;
-        });
+            )
+        );
 
     public async ValueTask DisposeAsync()
     {

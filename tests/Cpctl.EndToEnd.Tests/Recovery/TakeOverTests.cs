@@ -71,11 +71,7 @@ public sealed class TakeOverTests(FreshNodes nodes)
         }
         finally
         {
-            foreach (var node in all)
-            {
-                await Evidence.KeepAsync(node);
-                await nodes.RemoveAsync(node);
-            }
+            await nodes.KeepEvidenceAndRemoveAsync(all);
         }
     }
 }

@@ -1,11 +1,6 @@
-using System.Net;
-using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using System.Text.Json.Nodes;
-using Cpctl.Recovery.Tests.Destinations.S3;
 using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Hosting;
-using Microsoft.Extensions.Logging;
 
 namespace Cpctl.EndToEnd.Tests.Recovery;
 
@@ -17,21 +12,14 @@ internal sealed class WebhookServer : IAsyncDisposable
 {
     public const string Forbidden = "forbidden";
 
-    private readonly TestAuthority _authority;
-    private readonly X509Certificate2 _certificate;
-    private readonly WebApplication _web;
+    private readonly HttpsServer _server;
 
     /// <param name="address">An address of this machine that nodes can reach.</param>
     public WebhookServer(string address)
     {
-        _authority = new TestAuthority(address);
-        _certificate = X509Certificate2.CreateFromPemFile(_authority.Certificate, _authority.Key);
-        var builder = WebApplication.CreateSlimBuilder();
-        builder.Logging.ClearProviders();
-        builder.WebHost.ConfigureKestrel(server => server.Listen(IPAddress.Parse(address), 0, port => port.UseHttps(_certificate)));
-        _web = builder.Build();
-        _web.Use((context, next) => IsLost ? Task.Delay(Timeout.Infinite, context.RequestAborted) : next(context));
-        _web.MapPost("/", Decide);
+        _server = new HttpsServer(address);
+        _server.Web.Use((context, next) => IsLost ? Task.Delay(Timeout.Infinite, context.RequestAborted) : next(context));
+        _server.Web.MapPost("/", Decide);
     }
 
     /// <summary>Whether requests get no answer, as from the address of a lost pod.</summary>
@@ -39,16 +27,11 @@ internal sealed class WebhookServer : IAsyncDisposable
 
     /// <summary>The clientConfig of the started server, as YAML.</summary>
     public string ClientConfig =>
-        $"{{url: '{_web.Urls.Single()}/', caBundle: '{Convert.ToBase64String(Encoding.UTF8.GetBytes(_authority.Pem))}'}}";
+        $"{{url: '{_server.Web.Urls.Single()}/', caBundle: '{Convert.ToBase64String(Encoding.UTF8.GetBytes(_server.AuthorityPem))}'}}";
 
-    public Task StartAsync() => _web.StartAsync(TestContext.Current.CancellationToken);
+    public Task StartAsync() => _server.Web.StartAsync(TestContext.Current.CancellationToken);
 
-    public async ValueTask DisposeAsync()
-    {
-        await _web.DisposeAsync();
-        _certificate.Dispose();
-        _authority.Dispose();
-    }
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     private static JsonObject Decide(JsonObject review)
     {

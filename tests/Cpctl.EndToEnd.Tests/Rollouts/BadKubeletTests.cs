@@ -22,8 +22,7 @@ public sealed class BadKubeletTests(SharedCluster cluster)
                 ? null
                 : "it does not"
         );
-        await node.KillAsync(cancellationToken);
-        await node.StartAsync(cancellationToken);
+        await node.PowerCycleAsync();
         await Eventually.HoldsAsync("the host says that it went back", TimeSpan.FromMinutes(1), async () =>
         {
             var said = await node.Services.JournalAsync(NodeServices.Kubelet, cancellationToken);

@@ -45,11 +45,9 @@ public sealed class EtcdRolloutTests(SharedCluster cluster)
             );
 
             // Until the load balancer has noticed, a request may be sent to the API server whose etcd is down.
-            await Eventually.HoldsAsync("the change to be taken", TimeSpan.FromMinutes(1), async () =>
-            {
-                await edit.SetAsync("images", "etcd", other, Cancellation);
-                return null;
-            });
+            await Eventually.RetryAsync("the change to be taken", TimeSpan.FromMinutes(1), () =>
+                edit.SetAsync("images", "etcd", other, Cancellation)
+            );
             var repaired = await edit.WaitAsync(
                 "the broken node has the new revision",
                 RolloutSteps.WaitLimit,

@@ -45,10 +45,8 @@ public sealed class FullNodeTests(SharedCluster cluster)
             await node.KubectlAsync("-n default wait pod/filler --for=condition=Ready --timeout=120s");
             await edit.SetAsync("apiServer", "eventTTL", "95m", Cancellation);
 
-            await Eventually.HoldsAsync("the rollout says why it waits", RolloutSteps.WaitLimit, async () =>
-                (await node.CpctlAsync("rollout", "status")).Output is var text && text.Contains("m of CPU", StringComparison.Ordinal)
-                    ? null
-                    : text
+            await Eventually.ContainsAsync("the rollout says why it waits", RolloutSteps.WaitLimit, "m of CPU", async () =>
+                (await node.CpctlAsync("rollout", "status")).Output
             );
             Assert.Equal("Running", (string?)(await node.GetAsync("pods", "filler", "default"))["status"]!["phase"]);
         }

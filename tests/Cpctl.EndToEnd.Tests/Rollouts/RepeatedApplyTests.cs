@@ -69,21 +69,7 @@ public sealed class RepeatedApplyTests(SharedCluster cluster)
     /// <summary>Applies the file by server-side apply with forced conflicts, as Argo CD and Flux do.</summary>
     private async Task ApplyAsync(string file) =>
         (
-            await First.ExecAsync(
-                [
-                    "kubectl",
-                    "--kubeconfig",
-                    "/etc/kubernetes/admin.conf",
-                    "apply",
-                    "--server-side",
-                    "--force-conflicts",
-                    "--field-manager=gitops",
-                    "-f",
-                    "-",
-                ],
-                file,
-                cancellationToken: Cancellation
-            )
+            await First.TryKubectlAsync(["apply", "--server-side", "--force-conflicts", "--field-manager=gitops", "-f", "-"], file)
         ).EnsureSuccess();
 
     private Task<string> IsReadyAsync() =>

@@ -50,8 +50,7 @@ public sealed class RolloutSoakTests(SharedCluster cluster)
         );
         var node = cluster.Nodes.Single(one => one.Name == revisions.First(revision => revision.Target > before).Name);
 
-        await node.KillAsync(Cancellation);
-        await node.StartAsync(Cancellation);
+        await node.PowerCycleAsync();
 
         await new ControlPlaneEdit(cluster.Nodes.First(other => other != node)).WaitForRolloutAsync(
             before,

@@ -50,6 +50,12 @@ internal static class RolloutSteps
             ?["conditions"]?.AsArray()
             .FirstOrDefault(condition => (string?)condition!["type"] == type);
 
+    /// <summary>Waits until the message of a condition contains a text, whatever its status.</summary>
+    public static Task MentionsAsync(this ControlPlaneEdit edit, string type, string text) =>
+        Eventually.ContainsAsync($"{type} says '{text}'", WaitLimit, text, async () =>
+            (string?)(await edit.ConditionAsync(type))?["message"] ?? ""
+        );
+
     /// <summary>Adds a short rollout.verifyTimeout to a patch, so that a bad change fails quickly.</summary>
     public static JsonObject Impatient(JsonObject spec)
     {

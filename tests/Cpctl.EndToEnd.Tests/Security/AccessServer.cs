@@ -1,13 +1,8 @@
 using System.Buffers.Text;
-using System.Net;
 using System.Security.Cryptography;
-using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using System.Text.Json.Nodes;
-using Cpctl.Recovery.Tests.Destinations.S3;
 using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Hosting;
-using Microsoft.Extensions.Logging;
 
 namespace Cpctl.EndToEnd.Tests.Security;
 
@@ -24,36 +19,29 @@ internal sealed class AccessServer : IAsyncDisposable
         ["people"] = RSA.Create(2048),
         ["ci"] = RSA.Create(2048),
     };
-    private readonly TestAuthority _authority;
-    private readonly X509Certificate2 _certificate;
-    private readonly WebApplication _web;
+    private readonly HttpsServer _server;
 
     /// <param name="address">Of this machine, that nodes can reach.</param>
     public AccessServer(string address)
     {
-        _authority = new TestAuthority(address);
-        _certificate = X509Certificate2.CreateFromPemFile(_authority.Certificate, _authority.Key);
-        var builder = WebApplication.CreateSlimBuilder();
-        builder.Logging.ClearProviders();
-        builder.WebHost.ConfigureKestrel(server => server.Listen(IPAddress.Parse(address), 0, port => port.UseHttps(_certificate)));
-        _web = builder.Build();
-        _web.MapGet("/{issuer}/.well-known/openid-configuration", Discovery);
-        _web.MapGet("/{issuer}/keys", Keys);
-        _web.MapPost("/authorize", Decide);
+        _server = new HttpsServer(address);
+        _server.Web.MapGet("/{issuer}/.well-known/openid-configuration", Discovery);
+        _server.Web.MapGet("/{issuer}/keys", Keys);
+        _server.Web.MapPost("/authorize", Decide);
     }
 
     /// <summary>The server's address as https://HOST:PORT, available once it is started.</summary>
     public string Url { get; private set; } = "";
 
-    public string AuthorityPem => _authority.Pem;
+    public string AuthorityPem => _server.AuthorityPem;
 
     public async Task StartAsync()
     {
-        await _web.StartAsync(TestContext.Current.CancellationToken);
-        Url = _web.Urls.Single();
+        await _server.Web.StartAsync(TestContext.Current.CancellationToken);
+        Url = _server.Web.Urls.Single();
     }
 
-    public Task StopAsync() => _web.StopAsync(TestContext.Current.CancellationToken);
+    public Task StopAsync() => _server.Web.StopAsync(TestContext.Current.CancellationToken);
 
     /// <summary>A token for the audience kubernetes that is valid for an hour.</summary>
     /// <param name="signer">The issuer whose key signs it, if that is another one.</param>
@@ -70,9 +58,7 @@ internal sealed class AccessServer : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await _web.DisposeAsync();
-        _certificate.Dispose();
-        _authority.Dispose();
+        await _server.DisposeAsync();
         foreach (var key in _keys.Values)
             key.Dispose();
     }

@@ -29,7 +29,7 @@ public sealed class StructuredAccessTests(SharedCluster cluster)
     {
         var edit = cluster.Edit();
         var before = await edit.SettledAsync();
-        await using var server = new AccessServer(First.Address[..First.Address.LastIndexOf('.')] + ".1");
+        await using var server = new AccessServer(First.Gateway());
         await server.StartAsync();
         await edit.PatchAsync(Settings(server), Cancellation);
         if (ReleaseVersion.Parse((string)(await First.ControlPlaneAsync())["spec"]!["version"]!).Minor < FirstMinor)
@@ -130,9 +130,7 @@ public sealed class StructuredAccessTests(SharedCluster cluster)
     /// answers.
     /// </summary>
     private Task BecomesAsync(string status, string token, string ns) =>
-        Eventually.HoldsAsync($"status {status} in {ns}", TimeSpan.FromMinutes(1), async () =>
-            await ListAsync(token, ns) is var answer && answer == status ? null : answer
-        );
+        Eventually.EqualsAsync($"status {status} in {ns}", TimeSpan.FromMinutes(1), status, () => ListAsync(token, ns));
 
     /// <returns>The HTTP status of a request for the pods of a namespace.</returns>
     private Task<string> ListAsync(string token, string ns) =>

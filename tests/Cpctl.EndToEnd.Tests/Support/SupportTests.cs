@@ -23,11 +23,13 @@ public sealed class SupportTests(SharedCluster cluster)
         } | grep -v -- '-----' | awk 'length >= 20' | sort -u
         """;
 
+    private Node First => cluster.Nodes[0];
+
     [Fact]
     public async Task Support_ClusterIsUp_HasEveryNodeAndNoSecret()
     {
         await ControlPlaneHealth.IsWholeAsync(cluster.Nodes);
-        var run = await CollectAsync(cluster.Nodes[0], "");
+        var run = await CollectAsync(First, "");
 
         Assert.True(run.ExitCode == 0, run.Error);
         foreach (var node in cluster.Nodes)
@@ -49,16 +51,14 @@ public sealed class SupportTests(SharedCluster cluster)
             var secrets = (await node.BashAsync(Secrets)).Split('\n', StringSplitOptions.RemoveEmptyEntries);
             Assert.True(secrets.Length > 30, $"{secrets.Length} secrets on {node.Name}");
             (
-                await cluster
-                    .Nodes[0]
-                    .ExecAsync(
-                        ["tee", "/root/secrets"],
-                        string.Join('\n', secrets) + "\n",
-                        cancellationToken: TestContext.Current.CancellationToken
-                    )
+                await First.ExecAsync(
+                    ["tee", "/root/secrets"],
+                    string.Join('\n', secrets) + "\n",
+                    cancellationToken: TestContext.Current.CancellationToken
+                )
             ).EnsureSuccess();
-            Assert.NotEqual("", await cluster.Nodes[0].BashAsync("grep -rlFf /root/secrets /etc/kubernetes/pki || true"));
-            Assert.Equal("", await cluster.Nodes[0].BashAsync($"grep -rlFf /root/secrets {Folder} || true"));
+            Assert.NotEqual("", await First.BashAsync("grep -rlFf /root/secrets /etc/kubernetes/pki || true"));
+            Assert.Equal("", await First.BashAsync($"grep -rlFf /root/secrets {Folder} || true"));
         }
     }
 
@@ -71,8 +71,7 @@ public sealed class SupportTests(SharedCluster cluster)
 
         var run = await CollectAsync(cluster.Nodes[1], "--kubeconfig /root/dead.conf");
 
-        Assert.Equal(1, run.ExitCode);
-        Assert.Contains("missing: cluster and other nodes", run.Error, StringComparison.Ordinal);
+        run.FailsWith(1, "missing: cluster and other nodes");
         Assert.Contains(
             "hasQuorum",
             await cluster.Nodes[1].BashAsync($"cat {Folder}/nodes/{cluster.Nodes[1].Name}/etcd.json"),
@@ -94,5 +93,5 @@ public sealed class SupportTests(SharedCluster cluster)
     }
 
     private async Task HasAsync(string path, string text) =>
-        Assert.Contains(text, await cluster.Nodes[0].BashAsync($"cat {Folder}/{path}"), StringComparison.OrdinalIgnoreCase);
+        Assert.Contains(text, await First.BashAsync($"cat {Folder}/{path}"), StringComparison.OrdinalIgnoreCase);
 }

@@ -68,9 +68,7 @@ public sealed class ReleasedCommitTests(FreshNodes nodes)
 
     private static async Task IsHealthyAsync(Node node)
     {
-        await Eventually.HoldsAsync($"cpctl status calls {node.Name} healthy", Limit, async () =>
-            await node.CpctlAsync("status") is { ExitCode: not 0 } status ? status.Output + status.Error : null
-        );
+        await Eventually.ExitsWithZeroAsync($"cpctl status calls {node.Name} healthy", Limit, () => node.CpctlAsync("status"));
         (await node.CpctlAsync("rollout", "status", "--watch", "--timeout", "10m")).EnsureSuccess();
     }
 

@@ -37,7 +37,7 @@ internal sealed class UpdatedCluster(FreshNodes fresh, Node[] nodes, ReleaseServ
         Func<UpdatedCluster, Task> test
     ) => fresh.WithNodesAsync(names, async nodes =>
         {
-            using var server = await ReleaseServer.StartAsync(nodes[0].Address[..nodes[0].Address.LastIndexOf('.')] + ".1");
+            using var server = await ReleaseServer.StartAsync(nodes[0].Gateway());
             var cluster = new UpdatedCluster(fresh, nodes, server);
             await cluster.InstallAsync(verifyTimeout, settings);
             await test(cluster);

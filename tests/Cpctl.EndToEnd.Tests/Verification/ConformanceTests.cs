@@ -17,14 +17,12 @@ public sealed class ConformanceTests(SharedCluster cluster)
 
         var missing = await node.CpctlAsync("verify", "--conformance");
 
-        Assert.Equal(1, missing.ExitCode);
-        Assert.Contains($"does not start from {ImageNames.Kubernetes("conformance", version)}", missing.Error, StringComparison.Ordinal);
+        missing.FailsWith(1, $"does not start from {ImageNames.Kubernetes("conformance", version)}");
         await NothingIsLeftAsync();
 
         var failing = await node.CpctlAsync("verify", "--conformance", "--image", ImageNames.Kubernetes("kube-proxy", version));
 
-        Assert.Equal(1, failing.ExitCode);
-        Assert.Contains("the conformance suite failed", failing.Error, StringComparison.Ordinal);
+        failing.FailsWith(1, "the conformance suite failed");
         Assert.NotEmpty(failing.Output);
         await NothingIsLeftAsync();
 
