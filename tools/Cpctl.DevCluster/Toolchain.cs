@@ -29,6 +29,9 @@ public sealed record Toolchain(
     /// <summary>Whether this cpctl knows spec.podNetwork. Without it, nodes give their pods a bridge.</summary>
     public bool HasPodNetwork { get; private init; } = true;
 
+    /// <summary>The releases of Kubernetes and etcd, as reports name them.</summary>
+    internal string Versions => $"Kubernetes {Kubernetes.Version}, etcd {Etcd.Version}";
+
     /// <summary>Returns a copy of this toolchain with the older etcd release from which upgrade tests start.</summary>
     public async Task<Toolchain> WithOlderEtcdAsync(Progress progress, CancellationToken cancellationToken)
     {
@@ -52,7 +55,7 @@ public sealed record Toolchain(
     public async Task<Toolchain> WithCommitAsync(string commit, Progress progress, CancellationToken cancellationToken)
     {
         var show = new Command("git", "-C", DevPaths.Repository, "show", $"{commit}:Directory.Build.props");
-        var version = CpctlBinary.VersionIn((await show.RunAsync(cancellationToken)).EnsureSuccess().Output);
+        var version = CpctlBinary.VersionIn(await show.OutputAsync(cancellationToken));
 
         // Eight digits name the released commits too, whose builds are cached already.
         var cpctl = await ReleasedCommit.PublishAsync(commit[..8], progress, cancellationToken);

@@ -80,8 +80,8 @@ public sealed class ImageRegistry(ClusterSettings settings)
     }
 
     /// <summary>Runs a bash command in the registry's container, which stores its data in /var/lib/registry.</summary>
-    public async Task<string> ShellAsync(string script, CancellationToken cancellationToken = default) =>
-        (await new ContainerExec(Container, "bash", "-c", script).RunAsync(cancellationToken)).EnsureSuccess().Output;
+    public Task<string> ShellAsync(string script, CancellationToken cancellationToken = default) =>
+        new ContainerExec(Container, "bash", "-c", script).OutputAsync(cancellationToken);
 
     /// <summary>Returns the registry's entry for <c>spec.registries</c>.</summary>
     public async Task<JsonObject> SettingsAsync(CancellationToken cancellationToken = default) =>

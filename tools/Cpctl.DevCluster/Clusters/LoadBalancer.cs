@@ -31,11 +31,8 @@ public sealed class LoadBalancer(ClusterSettings settings)
     /// <summary>Reloads HAProxy with the given nodes as backends. Established connections are kept.</summary>
     internal async Task FollowAsync(IEnumerable<Node> nodes, CancellationToken cancellationToken)
     {
-        (
-            await new ContainerExec(Container, "bash", "-c", "cat > \"$1\"", "write", ConfigurationPath) { Input = Text(nodes) }.RunAsync(
-                cancellationToken
-            )
-        ).EnsureSuccess();
+        var write = new ContainerExec(Container, "bash", "-c", "cat > \"$1\"", "write", ConfigurationPath) { Input = Text(nodes) };
+        await write.OutputAsync(cancellationToken);
         await ContainerEngine.SignalAsync(Container, "SIGUSR2", cancellationToken);
     }
 

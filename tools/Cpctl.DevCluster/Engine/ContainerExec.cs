@@ -57,6 +57,10 @@ internal sealed class ContainerExec(string container, params IEnumerable<string>
         }
     }
 
+    /// <summary>Runs to the end and returns the output; throws <see cref="CommandException"/> when the exit code is not 0.</summary>
+    public async Task<string> OutputAsync(CancellationToken cancellationToken = default) =>
+        (await RunAsync(cancellationToken)).EnsureSuccess().Output;
+
     public override string ToString() => string.Join(' ', ["exec", container, .. _command]);
 
     private CommandResult Result(long exitCode, ExecOutput output, ExecOutput error) =>

@@ -91,7 +91,7 @@ public sealed record NodeFault(
     {
         var index = await node.ReadFileAsync("/sys/class/net/eth0/iflink");
         var peer = Directory.EnumerateDirectories("/sys/class/net").First(link => File.ReadAllText(Path.Combine(link, "ifindex")) == index);
-        (await new Command("ip", "link", "set", Path.GetFileName(peer), state).RunAsync()).EnsureSuccess();
+        await new Command("ip", "link", "set", Path.GetFileName(peer), state).OutputAsync();
     }
 
     private static Task<string[]> OnEachAsync(IEnumerable<Node> nodes, string script) =>

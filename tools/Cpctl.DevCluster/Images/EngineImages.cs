@@ -51,36 +51,29 @@ internal sealed class EngineImages(Progress progress, CancellationToken cancella
 
     private async Task BuildAsync(string image, string folder, NodeSystem? system, string? nodeImage)
     {
-        var context = Directory.CreateTempSubdirectory("cpctl-image-");
-        try
+        using var context = new ScratchFolder("cpctl-image-");
+        foreach (var file in Directory.EnumerateFiles(folder))
+            File.Copy(file, context.PathOf(Path.GetFileName(file)));
+        if (system?.ContainerdSuite is { } suite)
         {
-            foreach (var file in Directory.EnumerateFiles(folder))
-                File.Copy(file, Path.Combine(context.FullName, Path.GetFileName(file)));
-            if (system?.ContainerdSuite is { } suite)
-            {
-                await Scripts.RunAsync(
-                    "binaries/fetch-packages.sh",
-                    [suite, context.FullName, "containerd", "runc"],
-                    progress,
-                    cancellationToken
-                );
-            }
-            var builder = new ImageFromDockerfileBuilder()
-                .WithName(image)
-                .WithDockerfileDirectory(context.FullName)
-                .WithCleanUp(false)
-                .WithLogger(NullLogger.Instance)
-                // Use the host's network, so that the build reaches Debian's packages as the host does.
-                .WithCreateParameterModifier(parameters => parameters.NetworkMode = "host");
-            foreach (var (name, value) in system?.BuildArguments ?? new Dictionary<string, string>())
-                builder = builder.WithBuildArgument(name, value);
-            if (nodeImage is not null)
-                builder = builder.WithBuildArgument("NODE_IMAGE", nodeImage);
-            await builder.Build().CreateAsync(cancellationToken);
+            await Scripts.RunAsync(
+                "binaries/fetch-packages.sh",
+                [suite, context.FullName, "containerd", "runc"],
+                progress,
+                cancellationToken
+            );
         }
-        finally
-        {
-            context.Delete(recursive: true);
-        }
+        var builder = new ImageFromDockerfileBuilder()
+            .WithName(image)
+            .WithDockerfileDirectory(context.FullName)
+            .WithCleanUp(false)
+            .WithLogger(NullLogger.Instance)
+            // Use the host's network, so that the build reaches Debian's packages as the host does.
+            .WithCreateParameterModifier(parameters => parameters.NetworkMode = "host");
+        foreach (var (name, value) in system?.BuildArguments ?? new Dictionary<string, string>())
+            builder = builder.WithBuildArgument(name, value);
+        if (nodeImage is not null)
+            builder = builder.WithBuildArgument("NODE_IMAGE", nodeImage);
+        await builder.Build().CreateAsync(cancellationToken);
     }
 }

@@ -21,7 +21,7 @@ public static class ReleasedCommit
     public static async Task<CpctlBinary> LastAsync(Progress progress, CancellationToken cancellationToken)
     {
         var newest = new Command("git", ["-C", DevPaths.Repository, "rev-list", "-1", .. All]);
-        var id = (await newest.RunAsync(cancellationToken)).EnsureSuccess().Output;
+        var id = await newest.OutputAsync(cancellationToken);
         return await PublishAsync(All.Single(commit => id.StartsWith(commit, StringComparison.Ordinal)), progress, cancellationToken);
     }
 
@@ -36,9 +36,7 @@ public static class ReleasedCommit
             {
                 WorkingDirectory = DevPaths.Repository,
             };
-            await progress.StepAsync($"publishing the release {commit}", async () =>
-                (await publish.RunAsync(cancellationToken)).EnsureSuccess()
-            );
+            await progress.StepAsync($"publishing the release {commit}", () => publish.OutputAsync(cancellationToken));
         }
 
         return program;

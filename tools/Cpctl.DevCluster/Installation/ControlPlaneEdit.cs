@@ -95,13 +95,9 @@ public sealed class ControlPlaneEdit(Node node)
             cancellationToken
         );
 
-    private async Task<string> KubectlAsync(string[] arguments, CancellationToken cancellationToken) =>
-        (
-            await node.ExecAsync(
-                ["kubectl", "--kubeconfig", "/etc/kubernetes/admin.conf", "--request-timeout=10s", .. arguments],
-                cancellationToken: cancellationToken
-            )
-        )
-            .EnsureSuccess()
-            .Output;
+    private Task<string> KubectlAsync(string[] arguments, CancellationToken cancellationToken) =>
+        node.OutputAsync(
+            ["kubectl", "--kubeconfig", "/etc/kubernetes/admin.conf", "--request-timeout=10s", .. arguments],
+            cancellationToken
+        );
 }

@@ -6,8 +6,8 @@ namespace Cpctl.DevCluster.Installation;
 public static class InstalledNodes
 {
     /// <summary>Whether the node was bootstrapped or joined, in which case it has a node.json.</summary>
-    public static async Task<bool> IsInstalledAsync(Node node, CancellationToken cancellationToken = default) =>
-        (await node.ExecAsync(["test", "-s", "/var/lib/cpctl/node.json"], cancellationToken: cancellationToken)).ExitCode == 0;
+    public static Task<bool> IsInstalledAsync(Node node, CancellationToken cancellationToken = default) =>
+        node.SucceedsAsync(["test", "-s", "/var/lib/cpctl/node.json"], cancellationToken);
 
     /// <summary>Waits until the API lists <paramref name="count"/> nodes, all Ready.</summary>
     public static async Task WaitReadyAsync(Node first, int count, TimeSpan timeout, CancellationToken cancellationToken = default)
@@ -22,11 +22,9 @@ public static class InstalledNodes
             kubectl get nodes >&2
             exit 1
             """;
-        (
-            await first.ExecAsync(
-                ["env", "KUBECONFIG=/etc/kubernetes/admin.conf", "bash", "-c", script, "wait", $"{count}", $"{timeout.TotalSeconds:0}"],
-                cancellationToken: cancellationToken
-            )
-        ).EnsureSuccess();
+        await first.OutputAsync(
+            ["env", "KUBECONFIG=/etc/kubernetes/admin.conf", "bash", "-c", script, "wait", $"{count}", $"{timeout.TotalSeconds:0}"],
+            cancellationToken
+        );
     }
 }

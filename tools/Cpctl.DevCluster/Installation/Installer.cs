@@ -67,7 +67,7 @@ public sealed class Installer(Cluster cluster, Toolchain toolchain, Progress pro
     private static async Task<bool> NeedsCgroupfsAsync(Node node, CancellationToken cancellationToken)
     {
         const string script = "containerd --version | grep -q ' v\\?1\\.' && ! grep -q 'SystemdCgroup = true' /etc/containerd/config.toml";
-        return (await node.ExecAsync(["bash", "-c", script], cancellationToken: cancellationToken)).ExitCode == 0;
+        return await node.SucceedsAsync(["bash", "-c", script], cancellationToken);
     }
 
     internal async Task RunBootstrapAsync(Node first, CancellationToken cancellationToken)

@@ -9,8 +9,6 @@ internal static class KubeadmFiles
     /// <summary>kubeadm reads v1beta2 up to 1.26 and v1beta3 from 1.22 on.</summary>
     private const int FirstWithV1Beta3 = 22;
 
-    private static int Minor(Toolchain toolchain) => int.Parse(toolchain.Kubernetes.Version.Split('.')[1]);
-
     /// <param name="change">Changes the ClusterConfiguration.</param>
     /// <param name="settings">Further fields of the KubeletConfiguration.</param>
     public static string Configuration(
@@ -21,7 +19,7 @@ internal static class KubeadmFiles
         JsonObject? settings
     )
     {
-        var api = Minor(toolchain) < FirstWithV1Beta3 ? "kubeadm.k8s.io/v1beta2" : "kubeadm.k8s.io/v1beta3";
+        var api = toolchain.Kubernetes.Minor < FirstWithV1Beta3 ? "kubeadm.k8s.io/v1beta2" : "kubeadm.k8s.io/v1beta3";
         var kubelet = KubeletSettings.For(toolchain.Kubernetes.Version);
         kubelet["apiVersion"] = "kubelet.config.k8s.io/v1beta1";
         kubelet["kind"] = "KubeletConfiguration";

@@ -54,6 +54,6 @@ internal sealed class KubeadmInstaller(Toolchain toolchain, string endpoint)
             cancellationToken
         );
 
-    private static async Task<string> RunAsync(Node node, string arguments, CancellationToken cancellationToken) =>
-        (await node.ExecAsync(["kubeadm", .. arguments.Split(' ')], cancellationToken: cancellationToken)).EnsureSuccess().Output;
+    private static Task<string> RunAsync(Node node, string arguments, CancellationToken cancellationToken) =>
+        node.OutputAsync(["kubeadm", .. arguments.Split(' ')], cancellationToken);
 }

@@ -35,16 +35,9 @@ public sealed record LoadAccess(LoadUser User, EtcdCredentials Etcd) : IDisposab
     /// <summary>Requests a new token for the load's service account.</summary>
     public static async Task<string> TokenAsync(Node node, CancellationToken cancellationToken)
     {
-        var answer = (
-            await node.ExecAsync(
-                [.. Kubectl, "create", "--raw", LoadNamespace.TokenPath, "-f", "-"],
-                LoadNamespace.TokenRequest,
-                cancellationToken: cancellationToken
-            )
-        )
-            .EnsureSuccess()
-            .Output;
-        using var request = JsonDocument.Parse(answer);
+        string[] create = [.. Kubectl, "create", "--raw", LoadNamespace.TokenPath, "-f", "-"];
+        var answer = await node.ExecAsync(create, LoadNamespace.TokenRequest, cancellationToken: cancellationToken);
+        using var request = JsonDocument.Parse(answer.EnsureSuccess().Output);
         return request.RootElement.GetProperty("status").GetProperty("token").GetString()!;
     }
 

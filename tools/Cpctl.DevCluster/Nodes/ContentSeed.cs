@@ -49,7 +49,7 @@ internal sealed class ContentSeed(string folder)
 
     public async Task LinkIntoAsync(string target, CancellationToken cancellationToken)
     {
-        (await new Command("cp", "-al", folder, target).RunAsync(cancellationToken)).EnsureSuccess();
+        await new Command("cp", "-al", folder, target).OutputAsync(cancellationToken);
         // containerd modifies its databases, so replace their hard links with copies.
         foreach (
             var database in Directory.EnumerateFiles(
@@ -99,19 +99,17 @@ internal sealed class ContentSeed(string folder)
         try
         {
             await container.StartAsync(cancellationToken);
-            (
-                await new ContainerExec(
-                    container.Id,
-                    [
-                        "bash",
-                        "-c",
-                        "for i in $(seq 100); do ctr version >/dev/null 2>&1 && break; sleep 0.1; done; "
-                            + "for f in \"$@\"; do ctr -n k8s.io images import \"$f\" || exit 1; done",
-                        "import",
-                        .. toolchain.Images.Select(image => image.Path),
-                    ]
-                ).RunAsync(cancellationToken)
-            ).EnsureSuccess();
+            await new ContainerExec(
+                container.Id,
+                [
+                    "bash",
+                    "-c",
+                    "for i in $(seq 100); do ctr version >/dev/null 2>&1 && break; sleep 0.1; done; "
+                        + "for f in \"$@\"; do ctr -n k8s.io images import \"$f\" || exit 1; done",
+                    "import",
+                    .. toolchain.Images.Select(image => image.Path),
+                ]
+            ).OutputAsync(cancellationToken);
             await container.StopAsync(cancellationToken);
         }
         finally

@@ -31,16 +31,24 @@ public sealed class Node(string name, string container, string address, NodeDisk
         CancellationToken cancellationToken = default
     ) => new ContainerExec(Container, command) { Input = input, OnLine = onLine }.RunAsync(cancellationToken);
 
+    /// <summary>Runs a program on the node and returns its output; throws <see cref="CommandException"/> when it fails.</summary>
+    internal Task<string> OutputAsync(IEnumerable<string> command, CancellationToken cancellationToken) =>
+        new ContainerExec(Container, command).OutputAsync(cancellationToken);
+
+    /// <summary>Runs a program on the node and returns whether its exit code is 0.</summary>
+    internal async Task<bool> SucceedsAsync(IEnumerable<string> command, CancellationToken cancellationToken) =>
+        (await ExecAsync(command, cancellationToken: cancellationToken)).ExitCode == 0;
+
     /// <summary>Runs a line of bash on the node and returns its output; throws <see cref="CommandException"/> when it fails.</summary>
-    public async Task<string> ShellAsync(string script, CancellationToken cancellationToken = default) =>
-        (await ExecAsync(["bash", "-c", script], cancellationToken: cancellationToken)).EnsureSuccess().Output;
+    public Task<string> ShellAsync(string script, CancellationToken cancellationToken = default) =>
+        OutputAsync(["bash", "-c", script], cancellationToken);
 
     /// <summary>Copies a file or folder of this machine to the node; a file that a process uses is replaced, not overwritten.</summary>
     public async Task CopyInAsync(string source, string target, CancellationToken cancellationToken = default)
     {
         var beside = target + ".new";
         await ContainerFiles.CopyInAsync(Container, source, beside, cancellationToken);
-        (await ExecAsync(["mv", "-fT", beside, target], cancellationToken: cancellationToken)).EnsureSuccess();
+        await OutputAsync(["mv", "-fT", beside, target], cancellationToken);
     }
 
     public Task CopyOutAsync(string source, string target, CancellationToken cancellationToken = default) =>
@@ -55,8 +63,8 @@ public sealed class Node(string name, string container, string address, NodeDisk
             )
         ).EnsureSuccess();
 
-    public async Task<string> ReadFileAsync(string path, CancellationToken cancellationToken = default) =>
-        (await ExecAsync(["cat", path], cancellationToken: cancellationToken)).EnsureSuccess().Output;
+    public Task<string> ReadFileAsync(string path, CancellationToken cancellationToken = default) =>
+        OutputAsync(["cat", path], cancellationToken);
 
     /// <summary>Shuts the node down as an administrator would: systemd stops what runs, and after 30 seconds the power goes.</summary>
     public Task StopAsync(CancellationToken cancellationToken = default) => ContainerEngine.StopAsync(Container, cancellationToken);

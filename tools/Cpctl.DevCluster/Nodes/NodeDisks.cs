@@ -60,7 +60,7 @@ public sealed class NodeDisks(string folder)
     public Task RestoreAsync(string source, CancellationToken cancellationToken = default) => CopyAsync(source, Folder, cancellationToken);
 
     internal async Task RemoveAsync(CancellationToken cancellationToken) =>
-        (await new Command("rm", "-rf", "--one-file-system", Folder).RunAsync(cancellationToken)).EnsureSuccess();
+        await new Command("rm", "-rf", "--one-file-system", Folder).OutputAsync(cancellationToken);
 
     private static async Task CopyAsync(string from, string to, CancellationToken cancellationToken)
     {
@@ -68,8 +68,8 @@ public sealed class NodeDisks(string folder)
         foreach (var name in Copied)
         {
             var (source, target) = (Path.Combine(from, name), Path.Combine(to, name));
-            (await new Command("rm", "-rf", "--one-file-system", target).RunAsync(cancellationToken)).EnsureSuccess();
-            (await new Command("cp", "-a", "--reflink=auto", source, target).RunAsync(cancellationToken)).EnsureSuccess();
+            await new Command("rm", "-rf", "--one-file-system", target).OutputAsync(cancellationToken);
+            await new Command("cp", "-a", "--reflink=auto", source, target).OutputAsync(cancellationToken);
         }
     }
 }

@@ -13,25 +13,15 @@ public sealed class NodeServices(Node node)
     /// <exception cref="Processes.CommandException">The unit did not start; the message is systemd's.</exception>
     public async Task RestartAsync(string unit, CancellationToken cancellationToken = default)
     {
-        await SystemctlAsync(["daemon-reload"], cancellationToken);
-        await SystemctlAsync(["restart", unit], cancellationToken);
+        await node.OutputAsync(["systemctl", "daemon-reload"], cancellationToken);
+        await node.OutputAsync(["systemctl", "restart", unit], cancellationToken);
     }
 
     /// <summary>Sends a signal such as KILL, STOP or CONT to the unit's main process. systemd restarts a killed process.</summary>
     public Task SignalAsync(string unit, string signal, CancellationToken cancellationToken = default) =>
-        SystemctlAsync(["kill", "--kill-who=main", "--signal", signal, unit], cancellationToken);
+        node.OutputAsync(["systemctl", "kill", "--kill-who=main", "--signal", signal, unit], cancellationToken);
 
     /// <summary>The journal of a unit through all boots, oldest line first.</summary>
-    public async Task<string> JournalAsync(string unit, CancellationToken cancellationToken = default) =>
-        (
-            await node.ExecAsync(
-                ["journalctl", "--unit", unit, "--output=short-iso", "--no-hostname", "--quiet"],
-                cancellationToken: cancellationToken
-            )
-        )
-            .EnsureSuccess()
-            .Output;
-
-    private async Task SystemctlAsync(string[] arguments, CancellationToken cancellationToken) =>
-        (await node.ExecAsync(["systemctl", .. arguments], cancellationToken: cancellationToken)).EnsureSuccess();
+    public Task<string> JournalAsync(string unit, CancellationToken cancellationToken = default) =>
+        node.OutputAsync(["journalctl", "--unit", unit, "--output=short-iso", "--no-hostname", "--quiet"], cancellationToken);
 }

@@ -17,46 +17,39 @@ internal static class DebianPackage
     /// <param name="folder">The output folder. <see cref="FileName"/> gives the package's name.</param>
     public static async Task<string> WriteAsync(PackageContent content, string folder, CancellationToken cancellationToken)
     {
-        var root = Directory.CreateTempSubdirectory("cpctl-deb-");
-        try
-        {
-            var prefix = Path.Combine(root.FullName, "usr");
-            new InstalledFiles(content) { ZshFunctions = "share/zsh/vendor-completions", WithLicence = false }.WriteTo(prefix);
-            InstalledFiles.Write(Copyright(content), prefix, InstalledFiles.Documentation + "/copyright");
-            InstalledFiles.Compress(
-                System.Text.Encoding.UTF8.GetBytes(Changelog(content)),
-                prefix,
-                InstalledFiles.Documentation + "/changelog.Debian.gz"
-            );
-            InstalledFiles.Write(Overrides, prefix, "share/lintian/overrides/cpctl");
-            InstalledFiles.SetModes(root.FullName);
-            var sums = Sums(root.FullName);
-            var glibc = await SharedLibraryNeeds.GlibcAsync(content.Program, cancellationToken);
-            InstalledFiles.Write(sums, root.FullName, "DEBIAN/md5sums");
-            InstalledFiles.Write(Control(content, glibc, SizeInKilobytes(prefix)), root.FullName, "DEBIAN/control");
-            InstalledFiles.SetModes(Path.Combine(root.FullName, "DEBIAN"));
+        using var root = new ScratchFolder("cpctl-deb-");
+        var prefix = root.PathOf("usr");
+        new InstalledFiles(content) { ZshFunctions = "share/zsh/vendor-completions", WithLicence = false }.WriteTo(prefix);
+        InstalledFiles.Write(Copyright(content), prefix, InstalledFiles.Documentation + "/copyright");
+        InstalledFiles.Compress(
+            System.Text.Encoding.UTF8.GetBytes(Changelog(content)),
+            prefix,
+            InstalledFiles.Documentation + "/changelog.Debian.gz"
+        );
+        InstalledFiles.Write(Overrides, prefix, "share/lintian/overrides/cpctl");
+        InstalledFiles.SetModes(root.FullName);
+        var sums = Sums(root.FullName);
+        var glibc = await SharedLibraryNeeds.GlibcAsync(content.Program, cancellationToken);
+        InstalledFiles.Write(sums, root.FullName, "DEBIAN/md5sums");
+        InstalledFiles.Write(Control(content, glibc, SizeInKilobytes(prefix)), root.FullName, "DEBIAN/control");
+        InstalledFiles.SetModes(root.PathOf("DEBIAN"));
 
-            var target = Path.Combine(folder, FileName(content));
-            // Use one thread for reproducibility: xz's block layout depends on the thread count.
-            var build = new Command(
-                "dpkg-deb",
-                "--root-owner-group",
-                content.IsCompressed ? "-Zxz" : "-Znone",
-                "--threads-max=1",
-                "--build",
-                root.FullName,
-                target
-            )
-            {
-                Environment = content.Source.Environment,
-            };
-            (await build.RunAsync(cancellationToken)).EnsureSuccess();
-            return target;
-        }
-        finally
+        var target = Path.Combine(folder, FileName(content));
+        // Use one thread for reproducibility: xz's block layout depends on the thread count.
+        var build = new Command(
+            "dpkg-deb",
+            "--root-owner-group",
+            content.IsCompressed ? "-Zxz" : "-Znone",
+            "--threads-max=1",
+            "--build",
+            root.FullName,
+            target
+        )
         {
-            root.Delete(recursive: true);
-        }
+            Environment = content.Source.Environment,
+        };
+        await build.OutputAsync(cancellationToken);
+        return target;
     }
 
     /// <summary>

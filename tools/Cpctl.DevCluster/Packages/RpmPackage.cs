@@ -12,35 +12,28 @@ internal static class RpmPackage
     /// <param name="folder">The output folder. <see cref="FileName"/> gives the package's name.</param>
     public static async Task<string> WriteAsync(PackageContent content, string folder, CancellationToken cancellationToken)
     {
-        var work = Directory.CreateTempSubdirectory("cpctl-rpm-");
-        try
+        using var work = new ScratchFolder("cpctl-rpm-");
+        var root = work.PathOf("root");
+        new InstalledFiles(content).WriteTo(Path.Combine(root, "usr"));
+        var spec = work.PathOf("cpctl.spec");
+        await File.WriteAllTextAsync(spec, Spec(content, root), cancellationToken);
+        var build = new Command(
+            "rpmbuild",
+            "-bb",
+            "--quiet",
+            "--target",
+            content.Architecture.Rpm + "-linux",
+            "--define",
+            $"_topdir {work.FullName}/top",
+            spec
+        )
         {
-            var root = Path.Combine(work.FullName, "root");
-            new InstalledFiles(content).WriteTo(Path.Combine(root, "usr"));
-            var spec = Path.Combine(work.FullName, "cpctl.spec");
-            await File.WriteAllTextAsync(spec, Spec(content, root), cancellationToken);
-            var build = new Command(
-                "rpmbuild",
-                "-bb",
-                "--quiet",
-                "--target",
-                content.Architecture.Rpm + "-linux",
-                "--define",
-                $"_topdir {work.FullName}/top",
-                spec
-            )
-            {
-                Environment = content.Source.Environment,
-            };
-            (await build.RunAsync(cancellationToken)).EnsureSuccess();
-            var target = Path.Combine(folder, FileName(content));
-            File.Move(Path.Combine(work.FullName, "top/RPMS", content.Architecture.Rpm, FileName(content)), target, overwrite: true);
-            return target;
-        }
-        finally
-        {
-            work.Delete(recursive: true);
-        }
+            Environment = content.Source.Environment,
+        };
+        await build.OutputAsync(cancellationToken);
+        var target = Path.Combine(folder, FileName(content));
+        File.Move(Path.Combine(work.FullName, "top/RPMS", content.Architecture.Rpm, FileName(content)), target, overwrite: true);
+        return target;
     }
 
     private static string Spec(PackageContent content, string root) =>

@@ -8,7 +8,7 @@ internal static partial class SharedLibraryNeeds
 {
     /// <summary>The oldest glibc that has every function the program calls, like 2.34; null for a program without libc.</summary>
     public static async Task<Version?> GlibcAsync(string program, CancellationToken cancellationToken) =>
-        Newest((await new Command("readelf", "--version-info", "--wide", program).RunAsync(cancellationToken)).EnsureSuccess().Output);
+        Newest(await new Command("readelf", "--version-info", "--wide", program).OutputAsync(cancellationToken));
 
     /// <param name="versions">The output of readelf --version-info.</param>
     internal static Version? Newest(string versions) =>

@@ -23,7 +23,7 @@ internal sealed record SourceCommit(string Id, DateTimeOffset Time, string Autho
     public static async Task<SourceCommit> ReadAsync(string repository, string revision, CancellationToken cancellationToken)
     {
         var git = new Command("git", "-C", repository, "show", "-s", "--format=%H%n%ct%n%an <%ae>", revision + "^{commit}");
-        var lines = (await git.RunAsync(cancellationToken)).EnsureSuccess().Output.Split('\n');
+        var lines = (await git.OutputAsync(cancellationToken)).Split('\n');
         return new SourceCommit(lines[0], DateTimeOffset.FromUnixTimeSeconds(long.Parse(lines[1], CultureInfo.InvariantCulture)), lines[2]);
     }
 }

@@ -12,41 +12,34 @@ internal static class Tarball
     /// <param name="folder">The output folder. <see cref="FileName"/> gives the tarball's name.</param>
     public static async Task<string> WriteAsync(PackageContent content, string folder, CancellationToken cancellationToken)
     {
-        var work = Directory.CreateTempSubdirectory("cpctl-tar-");
-        try
+        using var work = new ScratchFolder("cpctl-tar-");
+        new InstalledFiles(content).WriteTo(work.PathOf(FolderName(content)));
+        var target = Path.Combine(folder, FileName(content));
+        var tar = new Command(
+            "tar",
+            "--create",
+            "--file",
+            target,
+            "--use-compress-program",
+            "gzip -9 -n",
+            "--directory",
+            work.FullName,
+            "--format",
+            "ustar",
+            "--sort",
+            "name",
+            "--owner",
+            "root:0",
+            "--group",
+            "root:0",
+            "--mtime",
+            "@" + content.Source.Environment["SOURCE_DATE_EPOCH"],
+            FolderName(content)
+        )
         {
-            new InstalledFiles(content).WriteTo(Path.Combine(work.FullName, FolderName(content)));
-            var target = Path.Combine(folder, FileName(content));
-            var tar = new Command(
-                "tar",
-                "--create",
-                "--file",
-                target,
-                "--use-compress-program",
-                "gzip -9 -n",
-                "--directory",
-                work.FullName,
-                "--format",
-                "ustar",
-                "--sort",
-                "name",
-                "--owner",
-                "root:0",
-                "--group",
-                "root:0",
-                "--mtime",
-                "@" + content.Source.Environment["SOURCE_DATE_EPOCH"],
-                FolderName(content)
-            )
-            {
-                Environment = content.Source.Environment,
-            };
-            (await tar.RunAsync(cancellationToken)).EnsureSuccess();
-            return target;
-        }
-        finally
-        {
-            work.Delete(recursive: true);
-        }
+            Environment = content.Source.Environment,
+        };
+        await tar.OutputAsync(cancellationToken);
+        return target;
     }
 }

@@ -34,6 +34,10 @@ public sealed class Command(string file, params IEnumerable<string> arguments)
         return result;
     }
 
+    /// <summary>Runs to the end and returns the output; throws <see cref="CommandException"/> when the exit code is not 0.</summary>
+    public async Task<string> OutputAsync(CancellationToken cancellationToken = default) =>
+        (await RunAsync(cancellationToken)).EnsureSuccess().Output;
+
     /// <summary>Runs to the end with this process' own standard streams.</summary>
     /// <returns>The exit code.</returns>
     public async Task<int> RunAttachedAsync(CancellationToken cancellationToken = default)
@@ -49,7 +53,7 @@ public sealed class Command(string file, params IEnumerable<string> arguments)
 
     private ProcessStartInfo StartInfo()
     {
-        var start = new ProcessStartInfo(file)
+        var start = new ProcessStartInfo(file, _arguments)
         {
             UseShellExecute = false,
             RedirectStandardInput = true,
@@ -57,8 +61,6 @@ public sealed class Command(string file, params IEnumerable<string> arguments)
             RedirectStandardError = true,
             WorkingDirectory = WorkingDirectory ?? "",
         };
-        foreach (var argument in _arguments)
-            start.ArgumentList.Add(argument);
         foreach (var (name, value) in Environment)
             start.Environment[name] = value;
         return start;

@@ -61,7 +61,7 @@ public sealed record EtcdRelease(string Folder, string Version)
     public static async Task<EtcdRelease> ReadAsync(string folder, CancellationToken cancellationToken)
     {
         const string label = "etcd Version: ";
-        var text = (await new Command(Path.Combine(folder, "etcd"), "--version").RunAsync(cancellationToken)).EnsureSuccess().Output;
+        var text = await new Command(Path.Combine(folder, "etcd"), "--version").OutputAsync(cancellationToken);
         var line = text.Split('\n').FirstOrDefault(line => line.StartsWith(label, StringComparison.Ordinal))
             ?? throw new InvalidOperationException($"{folder}/etcd does not tell its version.");
         return new EtcdRelease(folder, line[label.Length..].Trim());

@@ -120,7 +120,7 @@ public sealed partial record KubernetesRelease(string Folder, string Version)
     /// <summary>Reads the version of the binaries in a folder.</summary>
     public static async Task<KubernetesRelease> ReadAsync(string folder, CancellationToken cancellationToken)
     {
-        var text = (await new Command(Path.Combine(folder, "kubelet"), "--version").RunAsync(cancellationToken)).EnsureSuccess().Output;
+        var text = await new Command(Path.Combine(folder, "kubelet"), "--version").OutputAsync(cancellationToken);
         return new KubernetesRelease(folder, text.Trim().Split(' ')[^1]);
     }
 

@@ -122,7 +122,7 @@ public sealed class SshWorkstation(Cluster cluster, Toolchain toolchain, Progres
     {
         if (File.Exists(PathOf("id")))
             return;
-        (await new Command("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", PathOf("id")).RunAsync(cancellationToken)).EnsureSuccess();
+        await new Command("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", PathOf("id")).OutputAsync(cancellationToken);
         await File.WriteAllTextAsync(PathOf("known_hosts"), "", cancellationToken);
         await File.WriteAllTextAsync(
             PathOf("ssh_config"),
