@@ -1,6 +1,7 @@
 using Cpctl.DevCluster;
 using Cpctl.DevCluster.Clusters;
 using Cpctl.DevCluster.Nodes;
+using Cpctl.NodeLocal;
 
 namespace Cpctl.Dev;
 
@@ -14,23 +15,8 @@ internal static class Kubeconfig
 
     public static async Task FetchAsync(Node node, CancellationToken cancellationToken)
     {
-        Directory.CreateDirectory(Path.GetDirectoryName(FilePath)!);
-        var beside = FilePath + ".new";
         var text = await node.ReadFileAsync("/etc/kubernetes/admin.conf", cancellationToken);
-        await using (
-            var stream = new FileStream(
-                beside,
-                new FileStreamOptions
-                {
-                    Mode = FileMode.Create,
-                    Access = FileAccess.Write,
-                    UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite,
-                }
-            )
-        )
-        await using (var writer = new StreamWriter(stream))
-            await writer.WriteAsync(text);
-        File.Move(beside, FilePath, overwrite: true);
+        AtomicFile.Write(FilePath, text, FileModes.Secret);
     }
 
     public static void Remove()

@@ -20,7 +20,7 @@ internal sealed class Up(Toolchain toolchain, int nodes, int workers, bool withR
     public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
         using var cluster = new Cluster(ClusterSettings.Development, progress);
-        progress.Say($"Kubernetes {toolchain.Kubernetes.Version}, etcd {toolchain.Etcd.Version}, {toolchain.CpctlImage!.Name}");
+        progress.Say($"{toolchain.Versions}, {toolchain.CpctlImage!.Name}");
         await cluster.EnsureNetworkAsync(cancellationToken);
         if (withRegistry)
         {
@@ -79,7 +79,7 @@ internal sealed class Up(Toolchain toolchain, int nodes, int workers, bool withR
     )
     {
         var (first, kubeadm) = (controlPlane[0], new KubeadmInstaller(toolchain, endpoint) { HasAddOns = true });
-        if ((await first.ExecAsync(["test", "-e", "/etc/kubernetes/pki/ca.crt"], cancellationToken: cancellationToken)).ExitCode == 0)
+        if (await first.SucceedsAsync(["test", "-e", "/etc/kubernetes/pki/ca.crt"], cancellationToken))
             throw new InvalidOperationException($"{first.Name} has a cluster, and kubeadm can't resume. Run `tools/dev down` first.");
 
         await kubeadm.ConfigureAsync(first, change: null, cancellationToken);

@@ -7,28 +7,15 @@ internal static class UpCommand
 {
     public static Command Create()
     {
-        var nodes = new Option<int>("--nodes") { Description = "Control-plane nodes, cp1 to cpN.", DefaultValueFactory = _ => 3 };
-        var workers = new Option<int>("--workers") { Description = "Worker nodes, w1 to wN." };
+        var command = new Command("up", "Start a cluster: machines, `cpctl bootstrap` on cp1, `cpctl join` on the others.");
+        var nodes = command.AddOption<int>("--nodes", "Control-plane nodes, cp1 to cpN.").WithDefault(3);
+        var workers = command.AddOption<int>("--workers", "Worker nodes, w1 to wN.");
         var machine = new MachineOptions();
-        var registry = new Option<bool>("--registry")
-        {
-            Description = "Let the nodes pull their images from a registry with TLS and a password.",
-        };
-        var virtualAddress = new Option<bool>("--virtual-ip")
-        {
-            Description = "Use a virtual address as the endpoint, without a load balancer.",
-        };
-        var kubeadm = new Option<bool>("--kubeadm") { Description = "Install with `kubeadm init` and `kubeadm join`, not with cpctl." };
-        var command = new Command("up", "Start a cluster: machines, `cpctl bootstrap` on cp1, `cpctl join` on the others.")
-        {
-            nodes,
-            workers,
-            machine.Version,
-            machine.System,
-            registry,
-            virtualAddress,
-            kubeadm,
-        };
+        command.Add(machine.Version);
+        command.Add(machine.System);
+        var registry = command.AddOption<bool>("--registry", "Let the nodes pull their images from a registry with TLS and a password.");
+        var virtualAddress = command.AddOption<bool>("--virtual-ip", "Use a virtual address as the endpoint, without a load balancer.");
+        var kubeadm = command.AddOption<bool>("--kubeadm", "Install with `kubeadm init` and `kubeadm join`, not with cpctl.");
         command.SetAction(
             async (parsed, cancellationToken) =>
             {

@@ -22,29 +22,22 @@ internal sealed class Release(ReleaseOptions options, Progress progress, Cancell
             throw new InvalidOperationException($"There is no secret key {key}: `minisign -G -s {key} -p {key}.pub` makes one.");
         var commit = await SourceCommit.ReadAsync(DevPaths.Repository, options.Revision, cancellationToken);
         await Scripts.RunAsync("binaries/release-tools.sh", [], progress, cancellationToken);
-        var work = Directory.CreateTempSubdirectory("cpctl-release-");
-        try
-        {
-            var source = Path.Combine(work.FullName, "source");
-            await RunAsync("git", "clone", "--quiet", "--no-checkout", DevPaths.Repository, source);
-            await RunAsync("git", "-C", source, "checkout", "--quiet", "--detach", commit.Id);
-            var version = XDocument.Load(Path.Combine(source, "Directory.Build.props")).Descendants("Version").First().Value;
-            var output = options.Output ?? Path.Combine(DevPaths.Artifacts, "release", version);
-            if (Directory.Exists(output) && Directory.EnumerateFileSystemEntries(output).Any())
-                throw new InvalidOperationException($"{output} is not empty: remove what is there, or give another folder with --output.");
-            progress.Say($"cpctl {version} of commit {commit.Id[..12]} ({commit.Time.UtcDateTime:yyyy-MM-dd})");
+        using var work = new ScratchFolder("cpctl-release-");
+        var source = work.PathOf("source");
+        await RunAsync("git", "clone", "--quiet", "--no-checkout", DevPaths.Repository, source);
+        await RunAsync("git", "-C", source, "checkout", "--quiet", "--detach", commit.Id);
+        var version = XDocument.Load(Path.Combine(source, "Directory.Build.props")).Descendants("Version").First().Value;
+        var output = options.Output ?? Path.Combine(DevPaths.Artifacts, "release", version);
+        if (Directory.Exists(output) && Directory.EnumerateFileSystemEntries(output).Any())
+            throw new InvalidOperationException($"{output} is not empty: remove what is there, or give another folder with --output.");
+        progress.Say($"cpctl {version} of commit {commit.Id[..12]} ({commit.Time.UtcDateTime:yyyy-MM-dd})");
 
-            var files = Directory.CreateDirectory(Path.Combine(work.FullName, "files")).FullName;
-            await WriteAsync(files, version, source, commit, work.FullName);
-            Directory.CreateDirectory(output);
-            foreach (var file in Directory.EnumerateFiles(files))
-                File.Move(file, Path.Combine(output, Path.GetFileName(file)));
-            return output;
-        }
-        finally
-        {
-            work.Delete(recursive: true);
-        }
+        var files = Directory.CreateDirectory(work.PathOf("files")).FullName;
+        await WriteAsync(files, version, source, commit, work.FullName);
+        Directory.CreateDirectory(output);
+        foreach (var file in Directory.EnumerateFiles(files))
+            File.Move(file, Path.Combine(output, Path.GetFileName(file)));
+        return output;
     }
 
     private async Task WriteAsync(string files, string version, string source, SourceCommit commit, string work)
@@ -134,7 +127,7 @@ internal sealed class Release(ReleaseOptions options, Progress progress, Cancell
         {
             Environment = commit.Environment,
         };
-        (await build.RunAsync(cancellationToken)).EnsureSuccess();
+        await build.OutputAsync(cancellationToken);
     }
 
     private Task<string> WriteImageAsync(IReadOnlyList<PublishedProgram> programs, string version, SourceCommit commit, string file)
@@ -170,7 +163,7 @@ internal sealed class Release(ReleaseOptions options, Progress progress, Cancell
     }
 
     private async Task RunAsync(string program, params string[] arguments) =>
-        (await new Command(program, arguments).RunAsync(cancellationToken)).EnsureSuccess();
+        await new Command(program, arguments).OutputAsync(cancellationToken);
 
     /// <param name="Path">The path of the published binary.</param>
     /// <param name="Packages">The NuGet packages that are compiled into it.</param>

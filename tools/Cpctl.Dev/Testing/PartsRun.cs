@@ -70,7 +70,7 @@ internal sealed class PartsRun(int? minutes, IReadOnlyList<string> only, int lan
                 "git",
                 ["-C", DevPaths.Repository, .. arguments, "--", ".", $":!{ResultsFile}", ":!docs/measurements.md"]
             );
-            return (await git.RunAsync(cancellationToken)).EnsureSuccess().Output.TrimEnd();
+            return (await git.OutputAsync(cancellationToken)).TrimEnd();
         }
     }
 

@@ -38,7 +38,7 @@ internal sealed class TestProgram(string name, IReadOnlyList<string> options, bo
         progress.StepAsync("building the solution", async () =>
         {
             var build = new Command(DevPaths.Tool("binaries/compile.sh"), "build", Path.Combine(DevPaths.Repository, "ControlPlane.sln"));
-            (await build.RunAsync(cancellationToken)).EnsureSuccess();
+            await build.OutputAsync(cancellationToken);
         });
 
     /// <summary>Runs the program, then reruns its failed tests with real processes in a new process, and thus with new fixtures.</summary>

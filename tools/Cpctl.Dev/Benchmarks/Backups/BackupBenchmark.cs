@@ -33,9 +33,7 @@ internal sealed class BackupBenchmark(string? version, IReadOnlyList<int> sizes,
         {
             await cluster.RemoveAsync(CancellationToken.None);
         }
-        Console.WriteLine(
-            $"Kubernetes {toolchain.Kubernetes.Version}, etcd {toolchain.Etcd.Version}, {toolchain.CpctlImage!.Name}; medians of {rounds} rounds in turns"
-        );
+        Console.WriteLine($"{toolchain.Versions}, {toolchain.CpctlImage!.Name}; medians of {rounds} rounds in turns");
         report.ForEach(Console.WriteLine);
         return 0;
     }

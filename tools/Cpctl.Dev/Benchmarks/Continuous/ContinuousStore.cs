@@ -63,7 +63,7 @@ internal sealed class ContinuousStore(FilledCluster filled)
     private async Task UntilAsync(string what, string check, CancellationToken cancellationToken)
     {
         var started = TimeProvider.System.GetTimestamp();
-        while ((await filled.Node.ExecAsync(["sh", "-c", check], cancellationToken: cancellationToken)).ExitCode != 0)
+        while (!await filled.Node.SucceedsAsync(["sh", "-c", check], cancellationToken))
         {
             if (TimeProvider.System.GetElapsedTime(started) > Limit)
                 throw new TimeoutException($"{what}: not within {Limit.TotalSeconds:0} s");

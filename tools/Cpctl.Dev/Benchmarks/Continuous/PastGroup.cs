@@ -4,6 +4,7 @@ using Cpctl.Dev.Benchmarks.Backups;
 using Cpctl.Dev.Benchmarks.Measuring;
 using Cpctl.Dev.Benchmarks.Results;
 using Cpctl.Dev.Benchmarks.Suite;
+using Cpctl.DevCluster;
 using Cpctl.DevCluster.Images;
 using Cpctl.DevCluster.Processes;
 using Cpctl.DevCluster.Releases;
@@ -79,10 +80,9 @@ internal sealed class PastGroup(SuiteOptions options) : IBenchmarkGroup
         var store = new ContinuousStore(filled);
         await store.ScheduleAsync(cancellationToken);
         await store.StartAsync(cancellationToken);
-        var folder = Directory.CreateTempSubdirectory("cpctl-bench-");
-        try
+        using (var folder = new ScratchFolder("cpctl-bench-"))
         {
-            var (kubeconfig, key) = (Path.Combine(folder.FullName, "admin.conf"), Path.Combine(folder.FullName, "recovery.key"));
+            var (kubeconfig, key) = (folder.PathOf("admin.conf"), folder.PathOf("recovery.key"));
             await filled.Node.CopyOutAsync("/etc/kubernetes/admin.conf", kubeconfig, cancellationToken);
             await filled.Node.CopyOutAsync(FilledCluster.Key, key, cancellationToken);
             File.SetUnixFileMode(key, UnixFileMode.UserRead);
@@ -92,14 +92,10 @@ internal sealed class PastGroup(SuiteOptions options) : IBenchmarkGroup
                 await shared.Progress.StepAsync("deleting the namespace", () => BashAsync($"{Kubectl} delete namespace shop"));
                 await store.CatchUpAsync(cancellationToken);
                 var begun = TimeProvider.System.GetTimestamp();
-                (await new Command(shared.Toolchain.Cpctl!.Path, undelete).RunAsync(cancellationToken)).EnsureSuccess();
+                await new Command(shared.Toolchain.Cpctl!.Path, undelete).OutputAsync(cancellationToken);
                 measured.Add(_objects, TimeProvider.System.GetElapsedTime(begun).TotalSeconds);
                 await BashAsync($"test $({Kubectl} -n shop get cm,secret,sa,svc,deploy -o name | grep -c /app) = {Objects}");
             }
-        }
-        finally
-        {
-            folder.Delete(recursive: true);
         }
 
         // The next patch release is the present programs under other tags, so the rehearsal finds no harm and exits with 0.
@@ -113,7 +109,6 @@ internal sealed class PastGroup(SuiteOptions options) : IBenchmarkGroup
 
         shared.Forget();
 
-        async Task<string> BashAsync(string script) =>
-            (await filled.Node.ExecAsync(["bash", "-ec", script], cancellationToken: cancellationToken)).EnsureSuccess().Output;
+        Task<string> BashAsync(string script) => filled.Node.OutputAsync(["bash", "-ec", script], cancellationToken);
     }
 }

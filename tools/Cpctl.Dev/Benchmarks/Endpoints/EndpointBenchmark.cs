@@ -45,7 +45,7 @@ internal sealed class EndpointBenchmark(string? version, IReadOnlyCollection<str
             var cluster = await FailoverCluster.InstallAsync(machines, toolchain, progress, cancellationToken);
             using var access = await LoadAccess.PrepareAsync(cluster.Target, cancellationToken);
             var ledger = new WriteLedger();
-            Console.WriteLine($"\nKubernetes {toolchain.Kubernetes.Version}, etcd {toolchain.Etcd.Version}");
+            Console.WriteLine($"\n{toolchain.Versions}");
             Console.WriteLine(
                 "Longest gap and failed requests, on new connections / on a kept one. Two holders: ARP requests that two nodes answered.\n"
             );

@@ -39,9 +39,7 @@ internal sealed class BootstrapReport(TextWriter writer)
 
     public void Write(Toolchain toolchain)
     {
-        writer.WriteLine(
-            $"Kubernetes {toolchain.Kubernetes.Version}, etcd {toolchain.Etcd.Version}, {toolchain.CpctlImage?.Name ?? "no cpctl"}"
-        );
+        writer.WriteLine($"{toolchain.Versions}, {toolchain.CpctlImage?.Name ?? "no cpctl"}");
         foreach (var section in _sections)
             section();
     }

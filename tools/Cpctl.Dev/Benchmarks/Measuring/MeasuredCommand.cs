@@ -29,7 +29,7 @@ internal sealed record MeasuredCommand(double Seconds, double CpuSeconds, double
 
     /// <exception cref="DevCluster.Processes.CommandException">The command failed.</exception>
     public static async Task<MeasuredCommand> RunAsync(Node node, IReadOnlyList<string> command, CancellationToken cancellationToken) =>
-        Parse((await node.ExecAsync(Around(command), cancellationToken: cancellationToken)).EnsureSuccess().Output);
+        Parse(await node.OutputAsync(Around(command), cancellationToken));
 
     /// <summary>Wraps a command so that it keeps its exit code and prints only the measurement that <see cref="Parse"/> reads.</summary>
     public static IReadOnlyList<string> Around(IReadOnlyList<string> command) => ["perl", "-e", Script, "--", .. command];

@@ -5,7 +5,6 @@ using Cpctl.DevCluster;
 using Cpctl.DevCluster.Clusters;
 using Cpctl.DevCluster.Load;
 using Cpctl.DevCluster.Nodes;
-using Cpctl.DevCluster.Processes;
 
 namespace Cpctl.Dev.Benchmarks.Restores;
 
@@ -57,7 +56,7 @@ internal sealed class HeldBackups(FilledCluster lost, Cluster cluster, Toolchain
             cancellationToken
         );
         await fresh.ShellAsync($"rm -rf {Theirs}; sync", cancellationToken);
-        await Scripts.RunAsync("binaries/test-tools.sh", [], progress, cancellationToken);
+        await TestTools.PrepareAsync(progress, cancellationToken);
         await fresh.CopyInAsync("/usr/bin/age", "/usr/local/bin/age", cancellationToken);
         var copy = await ToDiskAsync(fresh, $"cat {Snapshot}", cancellationToken);
         var decryption = await ToDiskAsync(fresh, $"age --decrypt --identity {FilledCluster.Key} {Bundle}", cancellationToken);

@@ -30,7 +30,7 @@ internal sealed class HeldFiles : IDisposable
     private static async Task LinkAsync(string source, string target, CancellationToken cancellationToken)
     {
         Directory.CreateDirectory(Path.GetDirectoryName(target)!);
-        (await new Command("cp", "-alfT", source, target).RunAsync(cancellationToken)).EnsureSuccess();
+        await new Command("cp", "-alfT", source, target).OutputAsync(cancellationToken);
     }
 
     private void Clear()

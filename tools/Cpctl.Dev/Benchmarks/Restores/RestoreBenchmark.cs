@@ -32,9 +32,7 @@ internal sealed class RestoreBenchmark(string? version, IReadOnlyList<int> sizes
         {
             await cluster.RemoveAsync(CancellationToken.None);
         }
-        Console.WriteLine(
-            $"Kubernetes {toolchain.Kubernetes.Version}, etcd {toolchain.Etcd.Version}, {toolchain.CpctlImage!.Name}; medians of {rounds} rounds"
-        );
+        Console.WriteLine($"{toolchain.Versions}, {toolchain.CpctlImage!.Name}; medians of {rounds} rounds");
         report.ForEach(Console.WriteLine);
         return 0;
     }

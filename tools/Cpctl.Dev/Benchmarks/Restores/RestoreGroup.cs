@@ -8,6 +8,8 @@ namespace Cpctl.Dev.Benchmarks.Restores;
 /// </summary>
 internal sealed class RestoreGroup(SuiteOptions options) : IBenchmarkGroup
 {
+    private const string Rival = "etcdutl snapshot restore";
+
     private readonly Row _serving = new(
         $"restore-{options.Small}-serving",
         $"bundle of {options.Small} MB to a serving API",
@@ -31,21 +33,21 @@ internal sealed class RestoreGroup(SuiteOptions options) : IBenchmarkGroup
         $"restore of {options.Large} MB: etcd's data directory",
         Unit.Seconds,
         Goal.TimesRival(0.65),
-        "etcdutl snapshot restore"
+        Rival
     );
     private readonly Row _copy = new(
         $"restore-{options.Large}-copy",
         "a plain copy of that snapshot to the disk",
         Unit.Seconds,
         null,
-        "etcdutl snapshot restore"
+        Rival
     );
     private readonly Row _floor = new(
         $"restore-{options.Large}-floor",
         "that bundle, only decrypted to the disk by age",
         Unit.Seconds,
         null,
-        "etcdutl snapshot restore"
+        Rival
     );
     private readonly Row _memory = new(
         $"restore-{options.Large}-memory",

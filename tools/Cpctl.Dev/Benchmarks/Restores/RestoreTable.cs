@@ -10,25 +10,18 @@ internal static class RestoreTable
 
     public static IEnumerable<string> Lines(IReadOnlyList<RestoreRun> runs)
     {
-        var theirs = Quantile.Median(runs.Select(run => run.Theirs.Seconds));
-        var ours = Quantile.Median(runs.Select(run => run.DataSeconds));
+        var theirs = Median(run => run.Theirs.Seconds);
+        var ours = Median(run => run.DataSeconds);
         yield return $"  {"", -NameWidth} {"time", 9} {"ratio", 8} {"processor", 10} {"peak memory", 12}";
         yield return Line("etcdutl snapshot restore", theirs, "", runs.Select(run => run.Theirs));
-        yield return Line(
-            "cpctl restore: etcd's data directory",
-            ours,
-            $"{(ours / theirs).ToString("0.00", CultureInfo.InvariantCulture)} ×"
-        );
-        yield return Line("cpctl restore, until the API answers", Quantile.Median(runs.Select(run => run.ServingSeconds)), "");
-        yield return Line(
-            "cpctl restore, until it has ended",
-            Quantile.Median(runs.Select(run => run.Ours.Seconds)),
-            "",
-            runs.Select(run => run.Ours)
-        );
-        yield return Line("  the bundle, read and checked", Quantile.Median(runs.Select(run => run.OpeningSeconds)), "");
+        yield return Line("cpctl restore: etcd's data directory", ours, $"{ours / theirs:0.00} ×");
+        yield return Line("cpctl restore, until the API answers", Median(run => run.ServingSeconds), "");
+        yield return Line("cpctl restore, until it has ended", Median(run => run.Ours.Seconds), "", runs.Select(run => run.Ours));
+        yield return Line("  the bundle, read and checked", Median(run => run.OpeningSeconds), "");
         foreach (var (phase, _, _) in runs[0].Phases)
-            yield return Line($"  {phase}", Quantile.Median(runs.Select(run => run.SecondsOf(phase))), "");
+            yield return Line($"  {phase}", Median(run => run.SecondsOf(phase)), "");
+
+        double Median(Func<RestoreRun, double> seconds) => Quantile.Median(runs.Select(seconds));
     }
 
     private static string Line(string name, double seconds, string ratio, IEnumerable<MeasuredCommand>? commands = null)

@@ -30,51 +30,31 @@ internal sealed class ReplaceBenchmark(string? version, LoadOptions load, Progre
             Node[] staying = [nodes[0], nodes[1]];
             var installer = new Installer(cluster, toolchain, progress);
             var fourth = await cluster.AddNodeAsync("cp4", toolchain, cancellationToken: cancellationToken);
-            report.Add(
-                3,
-                await MeasureAsync(
-                    "a living member replaced: cp4 joins, cp3 goes",
-                    staying,
-                    async () =>
-                    {
-                        await installer.JoinAsync(nodes[0], [fourth], cancellationToken: cancellationToken);
-                        await nodes[0].ShellAsync("cpctl node replace cp3 cp4", cancellationToken);
-                        await VotersAsync(nodes[0], "cp1 cp2 cp4", cancellationToken);
-                    },
-                    cancellationToken
-                )
-            );
+            await MeasureAsync("a living member replaced: cp4 joins, cp3 goes", async () =>
+            {
+                await installer.JoinAsync(nodes[0], [fourth], cancellationToken: cancellationToken);
+                await nodes[0].ShellAsync("cpctl node replace cp3 cp4", cancellationToken);
+                await VotersAsync(nodes[0], "cp1 cp2 cp4", cancellationToken);
+            });
             await cluster.RemoveNodeAsync("cp3", cancellationToken);
             var fifth = await cluster.AddNodeAsync("cp5", toolchain, cancellationToken: cancellationToken);
-            report.Add(
-                3,
-                await MeasureAsync(
-                    "a machine lost with its disk: cp4 goes, its Node is deleted, cp5 joins",
-                    staying,
-                    async () =>
-                    {
-                        await cluster.RemoveNodeAsync("cp4", cancellationToken);
-                        await nodes[0].ShellAsync("kubectl --kubeconfig /etc/kubernetes/admin.conf delete node cp4", cancellationToken);
-                        await installer.JoinAsync(nodes[0], [fifth], cancellationToken: cancellationToken);
-                        await VotersAsync(nodes[0], "cp1 cp2 cp5", cancellationToken);
-                    },
-                    cancellationToken
-                )
-            );
+            await MeasureAsync("a machine lost with its disk: cp4 goes, its Node is deleted, cp5 joins", async () =>
+            {
+                await cluster.RemoveNodeAsync("cp4", cancellationToken);
+                await nodes[0].ShellAsync("kubectl --kubeconfig /etc/kubernetes/admin.conf delete node cp4", cancellationToken);
+                await installer.JoinAsync(nodes[0], [fifth], cancellationToken: cancellationToken);
+                await VotersAsync(nodes[0], "cp1 cp2 cp5", cancellationToken);
+            });
             return report.Write() ? 0 : 1;
+
+            async Task MeasureAsync(string what, Func<Task> replace) =>
+                report.Add(3, await RolloutMeasurement.TakeAsync(what, staying, balancer: null, load, replace, cancellationToken));
         }
         finally
         {
             await cluster.RemoveAsync(CancellationToken.None);
         }
     }
-
-    private Task<RolloutMeasurement> MeasureAsync(
-        string what,
-        IReadOnlyList<Node> staying,
-        Func<Task> replace,
-        CancellationToken cancellationToken
-    ) => RolloutMeasurement.TakeAsync(what, staying, balancer: null, load, replace, cancellationToken);
 
     private static async Task VotersAsync(Node asked, string expected, CancellationToken cancellationToken)
     {

@@ -60,7 +60,7 @@ internal sealed class RolloutReport(TextWriter writer, Toolchain toolchain)
     public bool Write()
     {
         writer.WriteLine();
-        writer.WriteLine($"Kubernetes {toolchain.Kubernetes.Version}, etcd {toolchain.Etcd.Version}, {toolchain.CpctlImage?.Name}");
+        writer.WriteLine($"{toolchain.Versions}, {toolchain.CpctlImage?.Name}");
         return _findings.Count == 0;
     }
 
