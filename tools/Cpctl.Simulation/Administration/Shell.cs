@@ -1,4 +1,3 @@
-using System.Text;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Cli;
@@ -60,33 +59,12 @@ internal static class Shell
         List<string> lines = [];
         var started = machine.Start(name, async process =>
         {
-            await using var output = new Lines(process, lines);
+            await using var output = new ProcessLog(process, lines);
             return await run(CpctlProgram.Services(process, output), process.Stopping);
         });
         await using var deadline = machine.World.Clock.CreateTimer(_ => started.Kill(), null, limit, Timeout.InfiniteTimeSpan);
         var exitCode = await started.Ended;
         return new Outcome(exitCode, lines.Count > 0 ? [.. lines] : [.. started.LastLines]);
-    }
-
-    /// <summary>Keeps the lines that a command prints, and logs each of them at once.</summary>
-    private sealed class Lines(SimulatedProcess process, List<string> lines) : TextWriter
-    {
-        private readonly StringBuilder _line = new();
-
-        public override Encoding Encoding => Encoding.UTF8;
-
-        public override void Write(char value)
-        {
-            if (value != '\n')
-            {
-                _line.Append(value);
-                return;
-            }
-
-            lines.Add(_line.ToString());
-            process.Log(lines[^1]);
-            _line.Clear();
-        }
     }
 }
 

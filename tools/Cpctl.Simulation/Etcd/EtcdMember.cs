@@ -166,7 +166,7 @@ internal sealed class EtcdMember(SimulatedProcess process, EtcdSettings settings
         }
     }
 
-    public override async Task<IMessage> CallAsync(IMessage request, Metadata? headers, Caller caller, CancellationToken cancellationToken)
+    public override async Task<IMessage> CallAsync(IMessage request, CancellationToken cancellationToken)
     {
         Accept(isForLearners: request is StatusRequest or RangeRequest { Serializable: true });
         MemberRequests.Check(this, request);
@@ -195,7 +195,6 @@ internal sealed class EtcdMember(SimulatedProcess process, EtcdSettings settings
     public override async IAsyncEnumerable<IMessage> StreamAsync(
         string method,
         IAsyncEnumerable<IMessage> requests,
-        Caller caller,
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
@@ -214,9 +213,7 @@ internal sealed class EtcdMember(SimulatedProcess process, EtcdSettings settings
             }
             else
             {
-                yield return request is LeaseKeepAliveRequest
-                    ? await CallAsync(request, null, caller, cancellationToken)
-                    : throw NotModelled(method);
+                yield return request is LeaseKeepAliveRequest ? await CallAsync(request, cancellationToken) : throw NotModelled(method);
             }
         }
     }

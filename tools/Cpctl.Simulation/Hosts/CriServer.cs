@@ -19,7 +19,7 @@ internal sealed class CriServer(Machine machine) : Server
 
     private readonly Runtime _runtime = machine.Part<Runtime>();
 
-    public override async Task<IMessage> CallAsync(IMessage request, Metadata? headers, Caller caller, CancellationToken cancellationToken)
+    public override async Task<IMessage> CallAsync(IMessage request, CancellationToken cancellationToken)
     {
         switch (request)
         {

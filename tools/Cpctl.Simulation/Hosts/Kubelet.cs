@@ -15,7 +15,7 @@ internal static class Kubelet
     public static async Task<int> RunAsync(SimulatedProcess process, Container command)
     {
         var text = File.ReadAllText(command.Resolve(command.Flag("config")!));
-        var fatal = command.FatalFlag ?? Array.Find(text.Split(), word => word.Contains($"{Container.Fatal}-", StringComparison.Ordinal));
+        var fatal = command.FatalFlag ?? Array.Find(text.Split(), Container.IsFatal);
         if (fatal is not null || Yaml.Read(text) is not JsonObject config)
         {
             process.Log($"\"command failed\" err=\"failed to run Kubelet: invalid setting {fatal}\"");

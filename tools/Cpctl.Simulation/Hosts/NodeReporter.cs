@@ -64,7 +64,7 @@ internal sealed class NodeReporter(SimulatedProcess kubelet, string name, Contai
             }
             else if (hash is null && pod["status"]?["phase"]?.ToString() is not ("Succeeded" or "Failed"))
             {
-                var isFatal = pod["spec"]!["containers"]!.ToJsonString().Contains($"{Container.Fatal}-", StringComparison.Ordinal);
+                var isFatal = Container.IsFatal(pod["spec"]!["containers"]!.ToJsonString());
                 api.Put("pods", WithStatus(pod.Copy(), !isFatal, isFatal ? 5u : 0u));
             }
         }

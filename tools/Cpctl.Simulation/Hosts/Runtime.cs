@@ -40,7 +40,7 @@ internal sealed class Runtime
 
     public bool TryPull(string image)
     {
-        if (!image.Contains($"{Container.Fatal}-", StringComparison.Ordinal))
+        if (!Container.IsFatal(image))
             Images.Add(image);
         return Images.Contains(image);
     }

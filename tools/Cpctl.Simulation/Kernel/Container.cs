@@ -18,7 +18,9 @@ internal sealed record Container(
     public string Version => Image[(Image.LastIndexOf(':') + 1)..].TrimStart('v').Split('-')[0];
 
     /// <summary>The argument that is fatal, if any.</summary>
-    public string? FatalFlag => Arguments.FirstOrDefault(argument => argument.Contains($"{Fatal}-", StringComparison.Ordinal));
+    public string? FatalFlag => Arguments.FirstOrDefault(IsFatal);
+
+    public static bool IsFatal(string text) => text.Contains($"{Fatal}-", StringComparison.Ordinal);
 
     /// <summary>Returns the last value of --name=value.</summary>
     public string? Flag(string name)

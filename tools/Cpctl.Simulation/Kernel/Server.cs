@@ -24,7 +24,7 @@ internal abstract class Server
 
     /// <summary>Answers a unary gRPC call. The request's type tells the method.</summary>
     /// <exception cref="RpcException">The server's refusal.</exception>
-    public virtual Task<IMessage> CallAsync(IMessage request, Metadata? headers, Caller caller, CancellationToken cancellationToken) =>
+    public virtual Task<IMessage> CallAsync(IMessage request, CancellationToken cancellationToken) =>
         throw new RpcException(new Status(StatusCode.Unimplemented, request.Descriptor.Name));
 
     /// <summary>Answers a gRPC call with a stream of responses, and one or many requests.</summary>
@@ -32,7 +32,6 @@ internal abstract class Server
     public virtual IAsyncEnumerable<IMessage> StreamAsync(
         string method,
         IAsyncEnumerable<IMessage> requests,
-        Caller caller,
         CancellationToken cancellationToken
     ) => throw new RpcException(new Status(StatusCode.Unimplemented, method));
 }

@@ -8,8 +8,6 @@ internal sealed class World(int seed, TextWriter? log) : IDisposable
 {
     private readonly Dictionary<Type, object> _parts = [];
 
-    public int Seed => seed;
-
     public Scheduler Clock { get; } = new();
 
     /// <summary>For latencies, elections and other choices of the models.</summary>
@@ -24,9 +22,6 @@ internal sealed class World(int seed, TextWriter? log) : IDisposable
     public List<(Machine One, Machine Other)> Cuts { get; } = [];
 
     public List<Violation> Violations { get; } = [];
-
-    /// <summary>Whether <see cref="Say"/> prints. Check it before building a frequent line.</summary>
-    public bool IsVerbose => log is not null;
 
     /// <summary>Returns the one instance of a model's state in this world, such as etcd's clusters.</summary>
     public T Part<T>()

@@ -187,8 +187,6 @@ internal sealed class ApiServer : Server
 
     private async Task<HttpResponseMessage> AnswerAsync(ApiCall call, Caller caller, CancellationToken cancellationToken)
     {
-        var requests = World.Part<ApiRequests>();
-        requests.Count++;
         if (call.Plural is "tokenreviews" or "subjectaccessreviews" || call.Subresource == "token")
             return ApiCall.Answer(Review(call, StrictJson.ParseObject(call.Body)), HttpStatusCode.Created);
 
@@ -198,9 +196,8 @@ internal sealed class ApiServer : Server
 
         var revision = _api!.Store.Revision;
         var response = _api.Answer(call, watch => RunAsync(watch, caller.Process));
-        requests.ListedObjects += call.Listed;
         if (_api.Store.Revision != revision)
-            requests.Writes.Add((World.Clock.Elapsed, call.User.Name, call.Verb, call.Plural!, call.Name!));
+            World.Part<ApiRequests>().Writes.Add((World.Clock.Elapsed, call.User.Name, call.Verb, call.Plural!, call.Name!));
         return response;
     }
 

@@ -82,7 +82,7 @@ internal sealed class SimulatedChannel(SimulatedProcess client, Uri address, Soc
                 {
                     var deadline = address.Scheme == Uri.UriSchemeHttps ? token : CancellationToken.None;
                     using var wanted = CancellationTokenSource.CreateLinkedTokenSource(process.Gone, deadline);
-                    return await server.CallAsync(request, options.Headers, connection.Caller, wanted.Token);
+                    return await server.CallAsync(request, wanted.Token);
                 }
             })
             .Unwrap();
@@ -189,7 +189,7 @@ internal sealed class SimulatedChannel(SimulatedProcess client, Uri address, Soc
         private async Task<bool> ProduceAsync()
         {
             _answers ??= _connection!
-                .Route.Listener.Server.StreamAsync(method, _requests.Reader.ReadAllAsync(_ended.Token), _connection.Caller, _ended.Token)
+                .Route.Listener.Server.StreamAsync(method, _requests.Reader.ReadAllAsync(_ended.Token), _ended.Token)
                 .GetAsyncEnumerator(_ended.Token);
             return await _answers.MoveNextAsync();
         }

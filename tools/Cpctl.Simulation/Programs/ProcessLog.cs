@@ -3,8 +3,9 @@ using Cpctl.Simulation.Kernel;
 
 namespace Cpctl.Simulation.Programs;
 
-/// <summary>A process's standard error, which goes to <see cref="SimulatedProcess.Log"/> line by line.</summary>
-internal sealed class ProcessLog(SimulatedProcess process) : TextWriter
+/// <summary>A process's output, which goes to <see cref="SimulatedProcess.Log"/> line by line.</summary>
+/// <param name="kept">Receives the lines too.</param>
+internal sealed class ProcessLog(SimulatedProcess process, List<string>? kept = null) : TextWriter
 {
     private string _unfinished = "";
 
@@ -16,6 +17,7 @@ internal sealed class ProcessLog(SimulatedProcess process) : TextWriter
     {
         var lines = (_unfinished + value).Split('\n');
         _unfinished = lines[^1];
+        kept?.AddRange(lines[..^1]);
         foreach (var line in lines[..^1])
             process.Log(line);
     }
