@@ -16,11 +16,8 @@ public sealed class AgentCapabilitiesTests
 
     private static readonly DateTimeOffset Now = new(2026, 1, 1, 12, 0, 0, TimeSpan.Zero);
 
-    private static readonly Revision Old = Revision.After(
-        null,
-        RevisionRenderer.Render(TestSpecs.Spec(), TestSpecs.Facts with { Capabilities = [] })
-    );
-    private static readonly Revision New = Revision.After(null, RevisionRenderer.Render(TestSpecs.Spec(), TestSpecs.Facts));
+    private static readonly Revision Old = TestRevisions.First(TestSpecs.Spec(), TestSpecs.Facts with { Capabilities = [] });
+    private static readonly Revision New = TestRevisions.First(TestSpecs.Spec());
 
     public static TheoryData<string, string[], bool, bool> Agents =>
         new()

@@ -7,137 +7,37 @@ namespace Cpctl.StaticPods.Tests.Rendering;
 internal static class ComponentExtraCases
 {
     public static Dictionary<string, FieldCase> ByField { get; } =
-        new(StringComparer.Ordinal)
+        Of("etcd", ComponentNames.Etcd, s => s.Etcd, "max-request-bytes", "3000000")
+            .Concat(Of("apiServer", ComponentNames.ApiServer, s => s.ApiServer, "audit-log-maxage", "7"))
+            .Concat(Of("controllerManager", ComponentNames.ControllerManager, s => s.ControllerManager, "profiling", "true"))
+            .Concat(Of("scheduler", ComponentNames.Scheduler, s => s.Scheduler, "v", "4"))
+            .ToDictionary(StringComparer.Ordinal);
+
+    private static Dictionary<string, FieldCase> Of(
+        string path,
+        string component,
+        Func<ControlPlaneSpec, ComponentSpec> part,
+        string flag,
+        string value
+    )
+    {
+        var volume = new ExtraVolume
         {
-            ["apiServer.extraArgs"] = new(
-                s => s.ApiServer.ExtraArgs = Args("audit-log-maxage", "7"),
-                [ComponentNames.ApiServer],
-                "--audit-log-maxage=7"
-            ),
-            ["etcd.extraEnv"] = new(
-                s => s.Etcd.ExtraEnv = Args("HTTPS_PROXY", "http://proxy:3128"),
-                [ComponentNames.Etcd],
-                "name: HTTPS_PROXY"
-            ),
-            ["etcd.extraFiles"] = new(
-                s => s.Etcd.ExtraFiles = Args("a.yaml", "kind: Config"),
-                [ComponentNames.Etcd],
-                "mountPath: /etc/cpctl/files"
-            ),
-            ["etcd.extraFilesFrom"] = new(
-                s => s.Etcd.ExtraFilesFrom = [new ExtraFilesSource { Secret = "a" }],
-                [ComponentNames.Etcd],
-                "mountPath: /etc/cpctl/files"
-            ),
-            ["etcd.extraVolumes"] = new(
-                s =>
-                    s.Etcd.ExtraVolumes = [
-                        new ExtraVolume
-                        {
-                            Name = "ca",
-                            HostPath = "/etc/ssl",
-                            MountPath = "/mnt/ssl",
-                        },
-                    ],
-                [ComponentNames.Etcd],
-                "name: extra-ca"
-            ),
-            ["etcd.extraArgs"] = new(
-                s => s.Etcd.ExtraArgs = Args("max-request-bytes", "3000000"),
-                [ComponentNames.Etcd],
-                "--max-request-bytes=3000000"
-            ),
-            ["apiServer.extraEnv"] = new(
-                s => s.ApiServer.ExtraEnv = Args("HTTPS_PROXY", "http://proxy:3128"),
-                [ComponentNames.ApiServer],
-                "name: HTTPS_PROXY"
-            ),
-            ["apiServer.extraFiles"] = new(
-                s => s.ApiServer.ExtraFiles = Args("a.yaml", "kind: Config"),
-                [ComponentNames.ApiServer],
-                "mountPath: /etc/cpctl/files"
-            ),
-            ["apiServer.extraFilesFrom"] = new(
-                s => s.ApiServer.ExtraFilesFrom = [new ExtraFilesSource { Secret = "a" }],
-                [ComponentNames.ApiServer],
-                "mountPath: /etc/cpctl/files"
-            ),
-            ["apiServer.extraVolumes"] = new(
-                s =>
-                    s.ApiServer.ExtraVolumes = [
-                        new ExtraVolume
-                        {
-                            Name = "ca",
-                            HostPath = "/etc/ssl",
-                            MountPath = "/mnt/ssl",
-                        },
-                    ],
-                [ComponentNames.ApiServer],
-                "name: extra-ca"
-            ),
-            ["controllerManager.extraEnv"] = new(
-                s => s.ControllerManager.ExtraEnv = Args("HTTPS_PROXY", "http://proxy:3128"),
-                [ComponentNames.ControllerManager],
-                "name: HTTPS_PROXY"
-            ),
-            ["controllerManager.extraFiles"] = new(
-                s => s.ControllerManager.ExtraFiles = Args("a.yaml", "kind: Config"),
-                [ComponentNames.ControllerManager],
-                "mountPath: /etc/cpctl/files"
-            ),
-            ["controllerManager.extraFilesFrom"] = new(
-                s => s.ControllerManager.ExtraFilesFrom = [new ExtraFilesSource { Secret = "a" }],
-                [ComponentNames.ControllerManager],
-                "mountPath: /etc/cpctl/files"
-            ),
-            ["controllerManager.extraVolumes"] = new(
-                s =>
-                    s.ControllerManager.ExtraVolumes = [
-                        new ExtraVolume
-                        {
-                            Name = "ca",
-                            HostPath = "/etc/ssl",
-                            MountPath = "/mnt/ssl",
-                        },
-                    ],
-                [ComponentNames.ControllerManager],
-                "name: extra-ca"
-            ),
-            ["scheduler.extraEnv"] = new(
-                s => s.Scheduler.ExtraEnv = Args("HTTPS_PROXY", "http://proxy:3128"),
-                [ComponentNames.Scheduler],
-                "name: HTTPS_PROXY"
-            ),
-            ["scheduler.extraFiles"] = new(
-                s => s.Scheduler.ExtraFiles = Args("a.yaml", "kind: Config"),
-                [ComponentNames.Scheduler],
-                "mountPath: /etc/cpctl/files"
-            ),
-            ["scheduler.extraFilesFrom"] = new(
-                s => s.Scheduler.ExtraFilesFrom = [new ExtraFilesSource { Secret = "a" }],
-                [ComponentNames.Scheduler],
-                "mountPath: /etc/cpctl/files"
-            ),
-            ["scheduler.extraVolumes"] = new(
-                s =>
-                    s.Scheduler.ExtraVolumes = [
-                        new ExtraVolume
-                        {
-                            Name = "ca",
-                            HostPath = "/etc/ssl",
-                            MountPath = "/mnt/ssl",
-                        },
-                    ],
-                [ComponentNames.Scheduler],
-                "name: extra-ca"
-            ),
-            ["controllerManager.extraArgs"] = new(
-                s => s.ControllerManager.ExtraArgs = Args("profiling", "true"),
-                [ComponentNames.ControllerManager],
-                "--profiling=true"
-            ),
-            ["scheduler.extraArgs"] = new(s => s.Scheduler.ExtraArgs = Args("v", "4"), [ComponentNames.Scheduler], "--v=4"),
+            Name = "ca",
+            HostPath = "/etc/ssl",
+            MountPath = "/mnt/ssl",
         };
+        return new(StringComparer.Ordinal)
+        {
+            [$"{path}.extraArgs"] = Case(c => c.ExtraArgs = Args(flag, value), $"--{flag}={value}"),
+            [$"{path}.extraEnv"] = Case(c => c.ExtraEnv = Args("HTTPS_PROXY", "http://proxy:3128"), "name: HTTPS_PROXY"),
+            [$"{path}.extraFiles"] = Case(c => c.ExtraFiles = Args("a.yaml", "kind: Config"), "mountPath: /etc/cpctl/files"),
+            [$"{path}.extraFilesFrom"] = Case(c => c.ExtraFilesFrom = [new() { Secret = "a" }], "mountPath: /etc/cpctl/files"),
+            [$"{path}.extraVolumes"] = Case(c => c.ExtraVolumes = [volume], "name: extra-ca"),
+        };
+
+        FieldCase Case(Action<ComponentSpec> change, string text) => new(s => change(part(s)), [component], text);
+    }
 
     private static Dictionary<string, string> Args(string flag, string value) => new() { [flag] = value };
 }

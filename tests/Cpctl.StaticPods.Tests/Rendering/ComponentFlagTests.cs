@@ -17,17 +17,10 @@ public class ComponentFlagTests
     public void Render_StaticPods_UseOnlyFlagsOfTheRelease(int minor)
     {
         var spec = Spec(minor);
-        foreach (
-            var component in new[]
-            {
-                ComponentNames.Etcd,
-                ComponentNames.ApiServer,
-                ComponentNames.ControllerManager,
-                ComponentNames.Scheduler,
-            }
-        )
+        string[] components = [ComponentNames.Etcd, ComponentNames.ApiServer, ComponentNames.ControllerManager, ComponentNames.Scheduler];
+        foreach (var component in components)
         {
-            var manifest = TestSpecs.Filled(spec).Single(file => file.Component == component && file.IsManifest).Text;
+            var manifest = TestSpecs.Filled(spec).ManifestOf(component);
             var command = Yaml.Read(manifest)!["spec"]!["containers"]![0]!["command"]!
                 .AsArray()
                 .Select(argument => (string)argument!)

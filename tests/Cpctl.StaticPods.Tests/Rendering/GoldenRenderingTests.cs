@@ -29,12 +29,9 @@ public class GoldenRenderingTests
             PodSubnet = "10.244.0.0/16,fd00:10:244::/56",
             ServiceSubnet = "10.96.0.0/12,fd00:10:96::/108",
         };
-        var content = RevisionRenderer.Render(spec, TestSpecs.Facts);
+        var revision = TestRevisions.First(spec);
 
-        var changed = NodePlaceholders
-            .Fill(Revision.After(null, content), TestSpecs.Node with { SecondIp = "fd00::1" }, 6444)
-            .Except(ipv4)
-            .ToList();
+        var changed = NodePlaceholders.Fill(revision, TestSpecs.Node with { SecondIp = "fd00::1" }, 6444).Except(ipv4).ToList();
 
         Assert.Equal(
             [ComponentNames.ApiServer, ComponentNames.ControllerManager, ComponentNames.Kubelet, ComponentNames.Settings],

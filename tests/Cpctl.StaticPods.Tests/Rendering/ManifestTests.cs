@@ -42,7 +42,7 @@ public class ManifestTests
     [MemberData(nameof(Components))]
     public void Render_StaticPod_MountsEveryVolumeItHas(string component)
     {
-        var pod = Yaml.Read(Files.Single(file => file.Component == component && file.IsManifest).Text)!;
+        var pod = Yaml.Read(Files.ManifestOf(component))!;
 
         Assert.Equal(
             pod["spec"]!["volumes"]!.AsArray().Select(volume => (string?)volume!["name"]),
@@ -112,7 +112,7 @@ public class ManifestTests
     /// <summary>Returns the mounts of a component's container, mapping each container path to its host path.</summary>
     private static Dictionary<string, string> Mounts(string component)
     {
-        var volumes = Yaml.Read(Files.Single(file => file.Component == component && file.IsManifest).Text)!["spec"]!["volumes"]!.AsArray();
+        var volumes = Yaml.Read(Files.ManifestOf(component))!["spec"]!["volumes"]!.AsArray();
         return Container(component)["volumeMounts"]!
             .AsArray()
             .ToDictionary(
@@ -122,8 +122,7 @@ public class ManifestTests
             );
     }
 
-    private static JsonNode Container(string component) =>
-        Yaml.Read(Files.Single(file => file.Component == component && file.IsManifest).Text)!["spec"]!["containers"]![0]!;
+    private static JsonNode Container(string component) => Yaml.Read(Files.ManifestOf(component))!["spec"]!["containers"]![0]!;
 
     private static string[] Command(string component) =>
         [.. Container(component)["command"]!.AsArray().Select(argument => (string)argument!)];

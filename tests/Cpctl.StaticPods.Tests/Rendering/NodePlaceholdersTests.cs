@@ -33,7 +33,7 @@ public class NodePlaceholdersTests
     [InlineData("v1.27.0", "cpctl-agent-r1.yaml", "mountPath: /run/second\n")]
     public void Fill_RuntimeElsewhere_KubeletAndAgentFindIt(string version, string file, string expected)
     {
-        var revision = Revision.After(null, RevisionRenderer.Render(TestSpecs.Spec(version), TestSpecs.Facts));
+        var revision = TestRevisions.First(TestSpecs.Spec(version));
 
         var filled = NodePlaceholders.Fill(revision, TestSpecs.Node with { RuntimeSocket = "/run/second/c.sock" }, 6444);
 

@@ -34,10 +34,8 @@ public sealed class NodeSettingsTests
     [Fact]
     public void Read_OldIssuer_MayGoOnceTheNewOneSigns()
     {
-        var spec = TestSpecs.Spec("v1.36.2");
-        spec.ApiServer.ServiceAccountIssuers = [Own, Default];
-        var next = TestSpecs.Spec("v1.36.2");
-        next.ApiServer.ServiceAccountIssuers = [Own];
+        var spec = Issuers(Own, Default);
+        var next = Issuers(Own);
 
         Assert.Empty(SpecRules.Check(next, [Running(spec)], []));
         Assert.Single(SpecRules.Check(next, [Running(TestSpecs.Spec("v1.36.2"))], []));
@@ -62,13 +60,6 @@ public sealed class NodeSettingsTests
     [Fact]
     public void Check_IssuerThatOneNodeStillUses_CanNotGoYet()
     {
-        ControlPlaneSpec Issuers(params string[] issuers)
-        {
-            var spec = TestSpecs.Spec("v1.36.2");
-            spec.ApiServer.ServiceAccountIssuers = issuers;
-            return spec;
-        }
-
         var (old, both, next) = (Issuers("https://old"), Issuers("https://new", "https://old"), Issuers("https://new"));
 
         Assert.Single(SpecRules.Check(next, [Running(both), Running(old)], []));
@@ -79,8 +70,7 @@ public sealed class NodeSettingsTests
     [Fact]
     public void Of_RevisionOfAnEarlierRelease_HasIssuersAndPrefixOfItsApiServer()
     {
-        var spec = TestSpecs.Spec("v1.36.2");
-        spec.ApiServer.ServiceAccountIssuers = [Own, Default];
+        var spec = Issuers(Own, Default);
         spec.ApiServer.ExtraArgs = new Dictionary<string, string>(StringComparer.Ordinal) { ["etcd_prefix"] = "kubernetes.io" };
         var files = RevisionRenderer.Render(spec, TestSpecs.Facts).Files;
 
@@ -91,6 +81,12 @@ public sealed class NodeSettingsTests
         Assert.Equal("/kubernetes.io", EtcdPrefix.Of(running));
     }
 
-    private static ControlPlaneSpec Running(ControlPlaneSpec spec) =>
-        NodeSettings.Of(Revision.After(null, RevisionRenderer.Render(spec, TestSpecs.Facts)));
+    private static ControlPlaneSpec Running(ControlPlaneSpec spec) => NodeSettings.Of(TestRevisions.First(spec));
+
+    private static ControlPlaneSpec Issuers(params string[] issuers)
+    {
+        var spec = TestSpecs.Spec("v1.36.2");
+        spec.ApiServer.ServiceAccountIssuers = issuers;
+        return spec;
+    }
 }

@@ -25,14 +25,15 @@ public class PodSecurityTests
         [ComponentNames.Scheduler] = 60902,
     };
 
+    private static readonly IReadOnlyList<RevisionFile> Files = TestSpecs.Filled(TestSpecs.Spec(), slotPort: 6445);
+
     public static TheoryData<string> Components => [.. StaticPod.All.Select(pod => pod.Component)];
 
     [Theory]
     [MemberData(nameof(Components))]
     public void Render_StaticPod_MayDoNoMoreThanItsComponentNeeds(string component)
     {
-        var manifests = TestSpecs.Filled(TestSpecs.Spec(), slotPort: 6445).Where(file => file.IsManifest);
-        var spec = Yaml.Read(manifests.Single(file => file.Component == component).Text)!["spec"]!;
+        var spec = Yaml.Read(Files.ManifestOf(component))!["spec"]!;
 
         Assert.Equal("""{"seccompProfile":{"type":"RuntimeDefault"}}""", spec["securityContext"]!.ToJsonString());
         Assert.Null(spec["initContainers"]);
@@ -51,9 +52,7 @@ public class PodSecurityTests
         var spec = TestSpecs.Spec();
         spec.Scheduler.ExtraArgs = new Dictionary<string, string>(StringComparer.Ordinal) { ["tls-cert-file"] = file };
 
-        var pod = Yaml.Read(TestSpecs.Filled(spec).Single(one => one is { Component: ComponentNames.Scheduler, IsManifest: true }).Text)![
-            "spec"
-        ]!;
+        var pod = Yaml.Read(TestSpecs.Filled(spec).ManifestOf(ComponentNames.Scheduler))!["spec"]!;
 
         Assert.Contains(pod["volumes"]!.AsArray(), volume => (string?)volume!["hostPath"]!["path"] == mounted);
 
@@ -70,7 +69,7 @@ public class PodSecurityTests
         var spec = TestSpecs.Spec();
         spec.Scheduler.ExtraArgs = new Dictionary<string, string>(StringComparer.Ordinal) { [flag] = "2" };
 
-        var manifest = TestSpecs.Filled(spec).Single(one => one is { Component: ComponentNames.Scheduler, IsManifest: true }).Text;
+        var manifest = TestSpecs.Filled(spec).ManifestOf(ComponentNames.Scheduler);
 
         Assert.Equal(isServed, manifest.Contains("--tls-cert-file=/etc/kubernetes/pki/scheduler.crt", StringComparison.Ordinal));
     }
@@ -81,10 +80,9 @@ public class PodSecurityTests
     [Fact]
     public void Render_SchedulerAndControllerManager_WriteNothingOnTheHost()
     {
-        var manifests = TestSpecs.Filled(TestSpecs.Spec(), slotPort: 6445).Where(file => file.IsManifest).ToArray();
         foreach (var component in new[] { ComponentNames.Scheduler, ComponentNames.ControllerManager })
         {
-            var spec = Yaml.Read(manifests.Single(file => file.Component == component).Text)!["spec"]!;
+            var spec = Yaml.Read(Files.ManifestOf(component))!["spec"]!;
             var mounts = spec["containers"]![0]!["volumeMounts"]!.AsArray();
 
             Assert.NotEmpty(mounts);

@@ -71,22 +71,12 @@ public class RenderingProperties
             .Sample(spec =>
             {
                 var content = RevisionRenderer.Render(spec, TestSpecs.Facts);
-                var filled = NodePlaceholders.Fill(
-                    Revision.After(null, content),
-                    TestSpecs.Node with
-                    {
-                        Name = "node-x",
-                        Ip = "192.0.2.7",
-                    },
-                    6445
-                );
-                return filled.All(file =>
-                        !file.Text.Contains("{{", StringComparison.Ordinal) && !file.Path.Contains("{{", StringComparison.Ordinal)
-                    )
-                    && content.Files.All(file =>
-                        !file.Text.Contains("192.0.2.7", StringComparison.Ordinal)
-                        && !file.Text.Contains("node-x", StringComparison.Ordinal)
-                    );
+                var node = TestSpecs.Node with { Name = "node-x", Ip = "192.0.2.7" };
+                var filled = NodePlaceholders.Fill(Revision.After(null, content), node, 6445);
+                return NoneHas(filled, "{{")
+                    && filled.All(file => !file.Path.Contains("{{", StringComparison.Ordinal))
+                    && NoneHas(content.Files, node.Ip)
+                    && NoneHas(content.Files, node.Name);
             });
 
     [Fact]
@@ -95,15 +85,15 @@ public class RenderingProperties
             .Seeded()
             .Sample(spec =>
             {
-                var manifest = RevisionRenderer
-                    .Render(spec, TestSpecs.Facts)
-                    .Files.Single(file => file is { Component: ComponentNames.ApiServer, IsManifest: true })
-                    .Text;
+                var manifest = RevisionRenderer.Render(spec, TestSpecs.Facts).Files.ManifestOf(ComponentNames.ApiServer);
                 return spec.ApiServer.ExtraArgs.All(arg =>
                     manifest.Split('\n').Count(line => line.TrimStart().StartsWith($"- --{arg.Key}=", StringComparison.Ordinal)) == 1
                     && manifest.Contains($"- --{arg.Key}={arg.Value}\n", StringComparison.Ordinal)
                 );
             });
+
+    private static bool NoneHas(IEnumerable<RevisionFile> files, string text) =>
+        files.All(file => !file.Text.Contains(text, StringComparison.Ordinal));
 
     private static string Hash(ControlPlaneSpec spec) => RevisionRenderer.Render(spec, TestSpecs.Facts).Hash;
 

@@ -60,7 +60,7 @@ public sealed class RevisionKeysTests
         var files = NodePlaceholders.Fill(RevisionWith(keys), TestSpecs.Node, 6444);
         foreach (var component in new[] { ComponentNames.ApiServer, ComponentNames.Agent })
         {
-            var pod = Yaml.Read(files.Single(file => file.Component == component && file.IsManifest).Text)!;
+            var pod = Yaml.Read(files.ManifestOf(component))!;
             var volume = Assert.Single(pod["spec"]!["volumes"]!.AsArray(), volume => (string?)volume!["name"] == "kms-1");
             Assert.Equal(("/run/kms", "DirectoryOrCreate"), ((string?)volume!["hostPath"]!["path"], (string?)volume["hostPath"]!["type"]));
         }
@@ -75,7 +75,7 @@ public sealed class RevisionKeysTests
         ];
 
     private static Revision RevisionWith(ClusterKeysStatus? keys) =>
-        Revision.After(null, RevisionRenderer.Render(TestSpecs.Spec(), TestSpecs.Facts with { Keys = keys }));
+        TestRevisions.First(TestSpecs.Spec(), TestSpecs.Facts with { Keys = keys });
 
     private static ClusterKeysStatus Keys(string name, long generation, string active, string? next = null, string? retired = null) =>
         new()

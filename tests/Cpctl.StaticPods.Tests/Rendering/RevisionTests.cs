@@ -1,5 +1,4 @@
 using Cpctl.Api.Contract.Configuration;
-using Cpctl.Api.Contract.Resources;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.TestSupport;
 
@@ -68,10 +67,5 @@ public class RevisionTests
     public void Of_TwoFilesOfOnePath_Throws() =>
         Assert.Throws<ArgumentException>(() => RevisionContent.Of([new("/a", "x", "1"), new("/a", "y", "2")]));
 
-    private static RevisionContent Content(string eventTtl)
-    {
-        var spec = TestSpecs.Spec();
-        spec.ApiServer = new ApiServerSpec { EventTTL = eventTtl };
-        return RevisionRenderer.Render(spec, TestSpecs.Facts);
-    }
+    private static RevisionContent Content(string eventTtl) => RevisionRenderer.Render(StatusSteps.Changed(eventTtl), TestSpecs.Facts);
 }

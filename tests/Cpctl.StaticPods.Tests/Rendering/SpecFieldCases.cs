@@ -1,83 +1,64 @@
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
+using static Cpctl.Api.Contract.Configuration.ComponentNames;
 
 namespace Cpctl.StaticPods.Tests.Rendering;
 
 /// <summary>A change of each field of the spec, and its effect.</summary>
 internal static class SpecFieldCases
 {
-    private const string Settings = ComponentNames.Settings;
-    private static readonly string[] All =
-    [
-        Settings,
-        ComponentNames.Etcd,
-        ComponentNames.ApiServer,
-        ComponentNames.ControllerManager,
-        ComponentNames.Scheduler,
-    ];
+    private static readonly string[] All = [Settings, ComponentNames.Etcd, ApiServer, ControllerManager, Scheduler];
 
     public static Dictionary<string, FieldCase> ByField { get; } =
         new(ComponentExtraCases.ByField, StringComparer.Ordinal)
         {
-            ["version"] = new(
-                s => s.Version = "v1.21.0",
-                [Settings, ComponentNames.ApiServer, ComponentNames.ControllerManager, ComponentNames.Scheduler],
-                "kube-apiserver:v1.21.0"
-            ),
+            ["version"] = new(s => s.Version = "v1.21.0", [Settings, ApiServer, ControllerManager, Scheduler], "kube-apiserver:v1.21.0"),
             ["imageRepository"] = new(
                 s => s.ImageRepository = "registry.local:5000/k8s",
                 All[1..],
                 "image: registry.local:5000/k8s/etcd:3.5.30"
             ),
-            ["clusterName"] = new(s => s.ClusterName = "blue", [Settings, ComponentNames.ControllerManager], "--cluster-name=blue"),
+            ["clusterName"] = new(s => s.ClusterName = "blue", [Settings, ControllerManager], "--cluster-name=blue"),
             ["controlPlaneEndpoint"] = new(
                 s => s.ControlPlaneEndpoint = "api.example.org:443",
                 [Settings],
                 "controlPlaneEndpoint: api.example.org:443"
             ),
             ["certSANs"] = new(s => s.CertSANs = ["extra.example.org"], [Settings], "- extra.example.org"),
-            ["virtualIP.address"] = new(s => s.VirtualIP = new() { Address = "10.0.0.10" }, [Settings, ComponentNames.Agent], "10.0.0.10"),
+            ["virtualIP.address"] = new(s => s.VirtualIP = new() { Address = "10.0.0.10" }, [Settings, Agent], "10.0.0.10"),
             ["virtualIP.interface"] = new(
                 s => s.VirtualIP = new() { Address = "10.0.0.10", Interface = "bond0" },
-                [Settings, ComponentNames.Agent],
+                [Settings, Agent],
                 "interface: bond0"
             ),
             ["networking.podSubnet"] = new(
                 s => s.Networking.PodSubnet = "10.42.0.0/16",
-                [Settings, ComponentNames.ControllerManager],
+                [Settings, ControllerManager],
                 "--cluster-cidr=10.42.0.0/16"
             ),
             ["networking.serviceSubnet"] = new(
                 s => s.Networking.ServiceSubnet = "10.43.0.0/16",
-                [Settings, ComponentNames.ApiServer, ComponentNames.ControllerManager, ComponentNames.Kubelet],
+                [Settings, ApiServer, ControllerManager, Kubelet],
                 "\"10.43.0.10\""
             ),
             ["networking.dnsDomain"] = new(
                 s => s.Networking.DnsDomain = "k8s.internal",
-                [Settings, ComponentNames.ApiServer, ComponentNames.Kubelet],
+                [Settings, ApiServer, Kubelet],
                 "--service-account-issuer=https://kubernetes.default.svc.k8s.internal"
             ),
             ["images.etcd"] = new(s => s.Images.Etcd = "mirror/etcd:x", [ComponentNames.Etcd], "image: mirror/etcd:x"),
-            ["images.apiServer"] = new(s => s.Images.ApiServer = "mirror/a:v1.20.2", [ComponentNames.ApiServer], "image: mirror/a:v1.20.2"),
+            ["images.apiServer"] = new(s => s.Images.ApiServer = "mirror/a:v1.20.2", [ApiServer], "image: mirror/a:v1.20.2"),
             ["images.controllerManager"] = new(
                 s => s.Images.ControllerManager = "mirror/c:v1.20.2",
-                [ComponentNames.ControllerManager],
+                [ControllerManager],
                 "image: mirror/c:v1.20.2"
             ),
-            ["images.scheduler"] = new(s => s.Images.Scheduler = "mirror/s:v1.20.2", [ComponentNames.Scheduler], "image: mirror/s:v1.20.2"),
-            ["images.kubeProxy"] = new(s => s.Images.KubeProxy = "mirror/p:v1.20.2", [], null),
-            ["images.coreDNS"] = new(s => s.Images.CoreDNS = "mirror/d:1.8.4", [], null),
-            ["images.cpctl"] = new(
-                s => s.Images.Cpctl = "mirror/cpctl:2",
-                [ComponentNames.Agent, ComponentNames.Operator],
-                "image: mirror/cpctl:2"
-            ),
-            ["images.pause"] = new(
-                s => s.Images.Pause = "mirror/pause:3",
-                [ComponentNames.Kubelet],
-                "--pod-infra-container-image=mirror/pause:3"
-            ),
+            ["images.scheduler"] = new(s => s.Images.Scheduler = "mirror/s:v1.20.2", [Scheduler], "image: mirror/s:v1.20.2"),
+            ["images.kubeProxy"] = NoEffect(s => s.Images.KubeProxy = "mirror/p:v1.20.2"),
+            ["images.coreDNS"] = NoEffect(s => s.Images.CoreDNS = "mirror/d:1.8.4"),
+            ["images.cpctl"] = new(s => s.Images.Cpctl = "mirror/cpctl:2", [Agent, Operator], "image: mirror/cpctl:2"),
+            ["images.pause"] = new(s => s.Images.Pause = "mirror/pause:3", [Kubelet], "--pod-infra-container-image=mirror/pause:3"),
             ["etcd.version"] = new(
                 s => s.Etcd.Version = "3.6.11-0",
                 [Settings, ComponentNames.Etcd],
@@ -96,29 +77,29 @@ internal static class SpecFieldCases
                 [ComponentNames.Etcd],
                 "--auto-compaction-retention=8h"
             ),
-            ["etcd.defragmentation.enabled"] = new(s => s.Etcd.Defragmentation.Enabled = false, [], null),
-            ["etcd.defragmentation.fragmentationPercent"] = new(s => s.Etcd.Defragmentation.FragmentationPercent = 60, [], null),
-            ["etcd.defragmentation.minimumSizeBytes"] = new(s => s.Etcd.Defragmentation.MinimumSizeBytes = 1, [], null),
+            ["etcd.defragmentation.enabled"] = NoEffect(s => s.Etcd.Defragmentation.Enabled = false),
+            ["etcd.defragmentation.fragmentationPercent"] = NoEffect(s => s.Etcd.Defragmentation.FragmentationPercent = 60),
+            ["etcd.defragmentation.minimumSizeBytes"] = NoEffect(s => s.Etcd.Defragmentation.MinimumSizeBytes = 1),
             ["apiServer.featureGates"] = new(
                 s => s.ApiServer.FeatureGates = new Dictionary<string, bool> { ["B"] = false, ["A"] = true },
-                [ComponentNames.ApiServer, ComponentNames.ControllerManager, ComponentNames.Scheduler, ComponentNames.Kubelet],
+                [ApiServer, ControllerManager, Scheduler, Kubelet],
                 "--feature-gates=A=true,B=false"
             ),
             ["apiServer.enableAdmissionPlugins"] = new(
                 s => s.ApiServer.EnableAdmissionPlugins = ["PodNodeSelector", "NodeRestriction"],
-                [ComponentNames.ApiServer],
+                [ApiServer],
                 "--enable-admission-plugins=NodeRestriction,PodNodeSelector"
             ),
             ["apiServer.disableAdmissionPlugins"] = new(
                 s => s.ApiServer.DisableAdmissionPlugins = ["LimitRanger"],
-                [ComponentNames.ApiServer],
+                [ApiServer],
                 "--disable-admission-plugins=LimitRanger"
             ),
-            ["apiServer.verifyKubelets"] = new(s => s.ApiServer.VerifyKubelets = false, [ComponentNames.ApiServer], null),
-            ["apiServer.eventTTL"] = new(s => s.ApiServer.EventTTL = "2h", [ComponentNames.ApiServer], "--event-ttl=2h"),
+            ["apiServer.verifyKubelets"] = new(s => s.ApiServer.VerifyKubelets = false, [ApiServer], null),
+            ["apiServer.eventTTL"] = new(s => s.ApiServer.EventTTL = "2h", [ApiServer], "--event-ttl=2h"),
             ["apiServer.shutdownDelayDuration"] = new(
                 s => s.ApiServer.ShutdownDelayDuration = "12s",
-                [ComponentNames.ApiServer],
+                [ApiServer],
                 "terminationGracePeriodSeconds: 72"
             ),
             ["apiServer.auditPolicy"] = new(
@@ -129,7 +110,7 @@ internal static class SpecFieldCases
                         ["kind"] = "Policy",
                         ["rules"] = new JsonArray(new JsonObject { ["level"] = "Request" }),
                     },
-                [ComponentNames.ApiServer],
+                [ApiServer],
                 "level: Request"
             ),
             ["apiServer.admissionConfiguration"] = new(
@@ -146,40 +127,36 @@ internal static class SpecFieldCases
                             }
                         ),
                     },
-                [ComponentNames.ApiServer],
+                [ApiServer],
                 "--admission-control-config-file=/var/lib/cpctl/config/kube-apiserver-r"
             ),
             // Releases before 1.32 read no such file: VersionDifferenceTests.
-            ["apiServer.authenticationConfiguration"] = new(s => s.ApiServer.AuthenticationConfiguration = [], [], null),
+            ["apiServer.authenticationConfiguration"] = NoEffect(s => s.ApiServer.AuthenticationConfiguration = []),
             ["apiServer.authorizationConfiguration"] = new(
                 s => s.ApiServer.AuthorizationConfiguration = new JsonObject { ["authorizers"] = new JsonArray() },
-                [ComponentNames.ApiServer],
+                [ApiServer],
                 "--authorization-config=/var/lib/cpctl/config/kube-apiserver-r"
             ),
-            ["apiServer.maxRequestsInflight"] = new(
-                s => s.ApiServer.MaxRequestsInflight = 800,
-                [ComponentNames.ApiServer],
-                "--max-requests-inflight=800"
-            ),
+            ["apiServer.maxRequestsInflight"] = new(s => s.ApiServer.MaxRequestsInflight = 800, [ApiServer], "--max-requests-inflight=800"),
             ["apiServer.maxMutatingRequestsInflight"] = new(
                 s => s.ApiServer.MaxMutatingRequestsInflight = 500,
-                [ComponentNames.ApiServer],
+                [ApiServer],
                 "--max-mutating-requests-inflight=500"
             ),
-            ["apiServer.goawayChance"] = new(s => s.ApiServer.GoawayChance = 0.001m, [ComponentNames.ApiServer], "--goaway-chance=0.001"),
+            ["apiServer.goawayChance"] = new(s => s.ApiServer.GoawayChance = 0.001m, [ApiServer], "--goaway-chance=0.001"),
             ["apiServer.serviceAccountIssuers"] = new(
                 s => s.ApiServer.ServiceAccountIssuers = ["https://tokens.example.org", "https://kubernetes.default.svc.cluster.local"],
-                [ComponentNames.ApiServer],
+                [ApiServer],
                 "--service-account-issuer=https://tokens.example.org\n    - --service-account-issuer=https://kubernetes.default.svc.cluster.local"
             ),
             ["apiServer.serviceAccountSigningEndpoint"] = new(
                 s => s.ApiServer.ServiceAccountSigningEndpoint = "/run/token-signer/signer.sock",
-                [Settings, ComponentNames.ApiServer, ComponentNames.ControllerManager],
+                [Settings, ApiServer, ControllerManager],
                 "--service-account-signing-endpoint=/run/token-signer/signer.sock"
             ),
             ["apiServer.serviceAccountPublicKeys"] = new(
                 s => s.ApiServer.ServiceAccountPublicKeys = "-----BEGIN PUBLIC KEY-----\n",
-                [Settings, ComponentNames.ApiServer],
+                [Settings, ApiServer],
                 "--service-account-key-file=/var/lib/cpctl/config/kube-apiserver-r"
             ),
             ["apiServer.oidc.issuerURL"] = Oidc(
@@ -201,33 +178,29 @@ internal static class SpecFieldCases
             ),
             ["scheduler.configuration"] = new(
                 s => s.Scheduler.Configuration = new JsonObject { ["leaderElection"] = new JsonObject { ["leaseDuration"] = "30s" } },
-                [ComponentNames.Scheduler],
+                [Scheduler],
                 "leaseDuration: 30s"
             ),
             ["kubelet.extraArgs"] = new(
                 s => s.Kubelet = new KubeletSpec { ExtraArgs = Args("cloud-provider", "external") },
-                [ComponentNames.Kubelet],
+                [Kubelet],
                 "--cloud-provider=external "
             ),
             ["kubelet.configuration"] = new(
                 s => s.Kubelet = new KubeletSpec { Configuration = new JsonObject { ["cgroupDriver"] = "cgroupfs" } },
-                [ComponentNames.Kubelet],
+                [Kubelet],
                 "cgroupDriver: cgroupfs"
             ),
             ["kubelet.source.type"] = KubeletSource(source => source.Type = KubeletSourceSpec.ImageType),
             ["kubelet.source.image"] = KubeletSource(source => source.Image = "cpctl.local/kubelet:v1.20.3"),
-            ["kubeProxy.enabled"] = new(s => s.KubeProxy.Enabled = true, [], null),
-            ["kubeProxy.mode"] = new(s => s.KubeProxy.Mode = KubeProxyMode.Ipvs, [], null),
-            ["kubeProxy.config"] = new(s => s.KubeProxy.Config = new JsonObject { ["metricsBindAddress"] = "0.0.0.0" }, [], null),
+            ["kubeProxy.enabled"] = NoEffect(s => s.KubeProxy.Enabled = true),
+            ["kubeProxy.mode"] = NoEffect(s => s.KubeProxy.Mode = KubeProxyMode.Ipvs),
+            ["kubeProxy.config"] = NoEffect(s => s.KubeProxy.Config = new JsonObject { ["metricsBindAddress"] = "0.0.0.0" }),
             ["podNetwork.vxlan"] = new(s => s.PodNetwork = new PodNetworkSpec { Vxlan = VxlanMode.Always }, [Settings], "vxlan: Always"),
-            ["dns.replicas"] = new(s => s.Dns = new DnsSpec { Replicas = 3 }, [], null),
-            ["dns.upstreams"] = new(s => s.Dns = new DnsSpec { Upstreams = ["192.0.2.1"] }, [], null),
-            ["dns.stubDomains"] = new(
-                s => s.Dns = new DnsSpec { StubDomains = [new() { Domain = "a", Servers = ["192.0.2.1"] }] },
-                [],
-                null
-            ),
-            ["registries"] = new(s => s.Registries = [new RegistrySpec { Host = "registry.example.org" }], [], null),
+            ["dns.replicas"] = NoEffect(s => s.Dns = new DnsSpec { Replicas = 3 }),
+            ["dns.upstreams"] = NoEffect(s => s.Dns = new DnsSpec { Upstreams = ["192.0.2.1"] }),
+            ["dns.stubDomains"] = NoEffect(s => s.Dns = new DnsSpec { StubDomains = [new() { Domain = "a", Servers = ["192.0.2.1"] }] }),
+            ["registries"] = NoEffect(s => s.Registries = [new RegistrySpec { Host = "registry.example.org" }]),
             ["certificates.keyAlgorithm"] = new(
                 s => s.Certificates.KeyAlgorithm = KeyAlgorithm.Rsa2048,
                 [Settings],
@@ -236,33 +209,33 @@ internal static class SpecFieldCases
             ["certificates.authorityValidity"] = new(s => s.Certificates.AuthorityValidity = "48h", [Settings], "authorityValidity: 48h"),
             ["certificates.leafValidity"] = new(
                 s => s.Certificates.LeafValidity = "24h",
-                [Settings, ComponentNames.ControllerManager],
+                [Settings, ControllerManager],
                 "--cluster-signing-duration=24h"
             ),
             ["certificates.renewBefore"] = new(s => s.Certificates.RenewBefore = "1h", [Settings], "renewBefore: 1h"),
             ["certificates.tokenRetirement"] = new(s => s.Certificates.TokenRetirement = "1h", [Settings], "tokenRetirement: 1h"),
-            ["certificates.rotateEvery"] = new(s => s.Certificates.RotateEvery = new RotationIntervals { Etcd = "720h" }, [], null),
+            ["certificates.rotateEvery"] = NoEffect(s => s.Certificates.RotateEvery = new RotationIntervals { Etcd = "720h" }),
             ["encryption.provider"] = new(s => s.Encryption.Provider = EncryptionProvider.Aesgcm, [Settings], "provider: aesgcm"),
-            ["encryption.resources"] = new(s => s.Encryption.Resources = ["configmaps"], [], null),
+            ["encryption.resources"] = NoEffect(s => s.Encryption.Resources = ["configmaps"]),
             ["encryption.kms.name"] = Kms(kms => kms.Name = "vault", "name: vault"),
             ["encryption.kms.endpoint"] = Kms(kms => kms.Endpoint = "unix:///srv/kms/plugin.sock", "path: /srv/kms"),
             ["encryption.kms.timeout"] = Kms(kms => kms.Timeout = "7s", "timeout: 7s"),
-            ["rollout.maxUnavailable"] = new(s => s.Rollout.MaxUnavailable = 3, [], null),
-            ["rollout.paused"] = new(s => s.Rollout.Paused = true, [], null),
+            ["rollout.maxUnavailable"] = NoEffect(s => s.Rollout.MaxUnavailable = 3),
+            ["rollout.paused"] = NoEffect(s => s.Rollout.Paused = true),
             ["rollout.verifyTimeout"] = new(s => s.Rollout.VerifyTimeout = "9m", [Settings], "verifyTimeout: 9m"),
             ["rollout.minReadySeconds"] = new(s => s.Rollout.MinReadySeconds = 17, [Settings], "minReadySeconds: 17"),
             ["rollout.allowOutage"] = new(s => s.Rollout.AllowOutage = true, [Settings], "allowOutage: true"),
-            ["manifests"] = new(s => s.Manifests = [new ManifestsReference { Name = "network", ConfigMap = "network" }], [], null),
-            ["controlPlane.replicas"] = new(s => s.ControlPlane = new() { Replicas = 3 }, [], null),
-            ["controlPlane.sparePool"] = new(s => s.ControlPlane = new() { SparePool = "spares" }, [], null),
-            ["controlPlane.replaceAfter"] = new(s => s.ControlPlane = new() { ReplaceAfter = "1h" }, [], null),
-            ["archives.prune"] = new(s => s.Archives.Prune = false, [], null),
-            ["archives.keep"] = new(s => s.Archives.Keep = 3, [], null),
-            ["archives.maxCount"] = new(s => s.Archives.MaxCount = 30, [], null),
-            ["archives.minAge"] = new(s => s.Archives.MinAge = "240h", [], null),
-            ["archives.maxAge"] = new(s => s.Archives.MaxAge = "1440h", [], null),
-            ["archives.maxTotalBytes"] = new(s => s.Archives.MaxTotalBytes = 1, [], null),
-            ["metrics.enabled"] = new(s => s.Metrics.Enabled = false, [], null),
+            ["manifests"] = NoEffect(s => s.Manifests = [new ManifestsReference { Name = "network", ConfigMap = "network" }]),
+            ["controlPlane.replicas"] = NoEffect(s => s.ControlPlane = new() { Replicas = 3 }),
+            ["controlPlane.sparePool"] = NoEffect(s => s.ControlPlane = new() { SparePool = "spares" }),
+            ["controlPlane.replaceAfter"] = NoEffect(s => s.ControlPlane = new() { ReplaceAfter = "1h" }),
+            ["archives.prune"] = NoEffect(s => s.Archives.Prune = false),
+            ["archives.keep"] = NoEffect(s => s.Archives.Keep = 3),
+            ["archives.maxCount"] = NoEffect(s => s.Archives.MaxCount = 30),
+            ["archives.minAge"] = NoEffect(s => s.Archives.MinAge = "240h"),
+            ["archives.maxAge"] = NoEffect(s => s.Archives.MaxAge = "1440h"),
+            ["archives.maxTotalBytes"] = NoEffect(s => s.Archives.MaxTotalBytes = 1),
+            ["metrics.enabled"] = NoEffect(s => s.Metrics.Enabled = false),
             ["backup.schedule"] = Backup(backup => backup.Schedule = "0 2 * * *"),
             ["backup.paused"] = Backup(backup => backup.Paused = true),
             ["backup.timeZone"] = Backup(backup => backup.TimeZone = "Europe/Berlin"),
@@ -271,12 +244,12 @@ internal static class SpecFieldCases
             ["backup.plaintext"] = Backup(backup => backup.Plaintext = true),
             ["backup.destination"] = new(
                 s => s.Backup = new BackupSpec { Destination = new BackupDestination { Directory = "/srv/cluster/backups" } },
-                [ComponentNames.Agent],
+                [Agent],
                 "path: /srv/cluster"
             ),
             ["backup.additionalDestinations"] = new(
                 s => s.Backup = new BackupSpec { AdditionalDestinations = [new BackupDestination { Directory = "/mnt/share/backups" }] },
-                [ComponentNames.Agent],
+                [Agent],
                 "path: /mnt/share"
             ),
             ["backup.continuous.interval"] = Backup(backup => backup.Continuous = new ContinuousBackupSpec { Interval = "1s" }),
@@ -293,18 +266,17 @@ internal static class SpecFieldCases
             ["updates.windows"] = Updates(updates => updates.Windows = [new UpdateWindow { Schedule = "0 2 * * *", Duration = "2h" }]),
             ["updates.hold"] = Updates(updates => updates.Hold = true),
             ["updates.soakDuration"] = Updates(updates => updates.SoakDuration = "1h"),
-            ["upgrade.rehearse"] = new(s => s.Upgrade = new UpgradeSpec { Rehearse = true }, [], null),
-            ["upgrade.trial.duration"] = new(
-                s => s.Upgrade = new UpgradeSpec { Trial = new UpgradeTrialSpec { Duration = "1h" } },
-                [],
-                null
-            ),
+            ["upgrade.rehearse"] = NoEffect(s => s.Upgrade = new UpgradeSpec { Rehearse = true }),
+            ["upgrade.trial.duration"] = NoEffect(s => s.Upgrade = new UpgradeSpec { Trial = new UpgradeTrialSpec { Duration = "1h" } }),
         };
+
+    /// <summary>Creates the test case for a field that changes no component.</summary>
+    private static FieldCase NoEffect(Action<ControlPlaneSpec> change) => new(change, [], null);
 
     private static FieldCase Oidc(Action<OidcSpec> change, string text) =>
         new(
             s => change(s.ApiServer.Oidc = new OidcSpec { IssuerURL = "https://issuer.example", ClientID = "kubernetes" }),
-            [ComponentNames.ApiServer],
+            [ApiServer],
             text
         );
 
@@ -312,30 +284,22 @@ internal static class SpecFieldCases
     /// Creates the test case for a KMS field, which changes the agent. API servers change only when a key needs the plugin.
     /// </summary>
     private static FieldCase Kms(Action<KmsSpec> change, string text) =>
-        new(
-            s => change(s.Encryption.Kms = new KmsSpec { Endpoint = "unix:///run/kms/plugin.sock" }),
-            [Settings, ComponentNames.Agent],
-            text
-        );
+        new(s => change(s.Encryption.Kms = new KmsSpec { Endpoint = "unix:///run/kms/plugin.sock" }), [Settings, Agent], text);
 
-    private static FieldCase Backup(Action<BackupSpec> change) => new(s => change(s.Backup = new BackupSpec()), [], null);
+    private static FieldCase Backup(Action<BackupSpec> change) => NoEffect(s => change(s.Backup = new BackupSpec()));
 
     /// <summary>
     /// Creates the test case for a field of spec.kubelet.source, which changes no component: the operator rolls it out separately.
     /// </summary>
     private static FieldCase KubeletSource(Action<KubeletSourceSpec> change) =>
-        new(
-            s =>
-            {
-                var source = new KubeletSourceSpec();
-                change(source);
-                s.Kubelet = new KubeletSpec { Source = source };
-            },
-            [],
-            null
-        );
+        NoEffect(s =>
+        {
+            var source = new KubeletSourceSpec();
+            change(source);
+            s.Kubelet = new KubeletSpec { Source = source };
+        });
 
-    private static FieldCase Updates(Action<UpdatesSpec> change) => new(s => change(s.Updates = new UpdatesSpec()), [], null);
+    private static FieldCase Updates(Action<UpdatesSpec> change) => NoEffect(s => change(s.Updates = new UpdatesSpec()));
 
     private static Dictionary<string, string> Args(string flag, string value) => new() { [flag] = value };
 }

@@ -28,14 +28,13 @@ public class SpecFieldTests
         Assert.Equal(changed.Components.Count == 0, before.Hash == after.Hash);
         if (changed.Text is { } text)
         {
-            Assert.False(
-                before.Files.Any(file => changed.Components.Contains(file.Component) && file.Text.Contains(text, StringComparison.Ordinal)),
-                "it says so by default"
-            );
-            Assert.True(
-                after.Files.Any(file => changed.Components.Contains(file.Component) && file.Text.Contains(text, StringComparison.Ordinal)),
-                $"no file says {text}"
-            );
+            Assert.False(Says(before), "it says so by default");
+            Assert.True(Says(after), $"no file says {text}");
+
+            bool Says(RevisionContent content) =>
+                content.Files.Any(file =>
+                    changed.Components.Contains(file.Component) && file.Text.Contains(text, StringComparison.Ordinal)
+                );
         }
     }
 

@@ -82,14 +82,11 @@ public class VersionDifferenceTests
         spec.ApiServer.ExtraArgs = new Dictionary<string, string> { ["oidc-signing-algs"] = "ES256" };
 
         var files = TestSpecs.Filled(spec);
+        var manifest = TestSpecs.File(spec, "kube-apiserver-r1.yaml");
 
         Assert.DoesNotContain(files, file => file.Path.EndsWith("authentication.yaml", StringComparison.Ordinal));
-        Assert.DoesNotContain("--authentication-config", TestSpecs.File(spec, "kube-apiserver-r1.yaml"), StringComparison.Ordinal);
-        Assert.Contains(
-            "--oidc-issuer-url=https://issuer.example",
-            TestSpecs.File(spec, "kube-apiserver-r1.yaml"),
-            StringComparison.Ordinal
-        );
+        Assert.DoesNotContain("--authentication-config", manifest, StringComparison.Ordinal);
+        Assert.Contains("--oidc-issuer-url=https://issuer.example", manifest, StringComparison.Ordinal);
     }
 
     [Theory]

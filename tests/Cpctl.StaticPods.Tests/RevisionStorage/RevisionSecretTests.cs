@@ -13,7 +13,7 @@ namespace Cpctl.StaticPods.Tests.RevisionStorage;
 [Trait("Category", "Unit")]
 public class RevisionSecretTests
 {
-    private static readonly Revision First = Revision.After(null, RevisionRenderer.Render(TestSpecs.Spec(), TestSpecs.Facts));
+    private static readonly Revision First = TestRevisions.First(TestSpecs.Spec());
 
     [Fact]
     public void Of_Revision_IsImmutableAndReadsBack()

@@ -19,7 +19,7 @@ public sealed class AgentUpgradeBarrierTests
     public void Holds_NewOperatorRendersDifferently_OnlyWhileTheAgentsAreBeingReplaced(string situation, bool expected)
     {
         var cluster = new FakeCluster(TestSpecs.Spec());
-        var first = Revision.After(null, RevisionRenderer.Render(TestSpecs.Spec(), TestSpecs.Facts with { CpctlImage = "cpctl:old" }));
+        var first = TestRevisions.First(TestSpecs.Spec(), TestSpecs.Facts with { CpctlImage = "cpctl:old" });
         var latest = Revision.After(first, RevisionRenderer.Render(TestSpecs.Spec(), TestSpecs.Facts with { Capabilities = [] }));
         cluster.PutNode(
             "cp1",

@@ -36,17 +36,12 @@ public sealed class ChangedSourceTests
     {
         PutSecret("token: one");
         await _cluster.ReconcileRevisionsAsync();
-        await _cluster.Kubernetes.DeleteAsync(
-            ResourceTypes.Secrets,
-            RevisionSecret.Namespace,
-            "webhook",
-            TestContext.Current.CancellationToken
-        );
+        _cluster.Kubernetes.Delete(ResourceTypes.Secrets.Plural, RevisionSecret.Namespace, "webhook");
         await _cluster.ReconcileRevisionsAsync();
         await _cluster.ReconcileStatusAsync();
 
         Assert.Single(_cluster.Revisions());
-        var condition = Assert.Single(_cluster.ControlPlane.Status!.Conditions, condition => condition.Type == "SpecValid");
+        var condition = _cluster.Condition("SpecValid");
         Assert.Equal("False", condition.Status);
         Assert.Contains("Secret cpctl-system/webhook does not exist", condition.Message, StringComparison.Ordinal);
     }

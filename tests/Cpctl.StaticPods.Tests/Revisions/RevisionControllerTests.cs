@@ -3,6 +3,7 @@ using Cpctl.NodeLocal;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.RevisionStorage;
 using Cpctl.TestSupport;
+using static Cpctl.TestSupport.StatusSteps;
 
 namespace Cpctl.StaticPods.Tests.Revisions;
 
@@ -13,6 +14,10 @@ public sealed class RevisionControllerTests : IDisposable
     private readonly FakeCluster _cluster;
 
     public RevisionControllerTests() => _cluster = new(TestSpecs.Spec()) { Disk = new NodePaths(_root.FullName) };
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    private IEnumerable<long> Numbers => _cluster.Revisions().Select(revision => revision.Number);
 
     public void Dispose() => _root.Delete(recursive: true);
 
@@ -37,8 +42,7 @@ public sealed class RevisionControllerTests : IDisposable
     public async Task Reconcile_SettingWithoutEffectOnNodes_MakesNone()
     {
         await _cluster.ReconcileRevisionsAsync();
-        _cluster.SetSpec(_cluster.ControlPlane.Spec with { Rollout = new RolloutSpec { Paused = true } });
-        await _cluster.ReconcileRevisionsAsync();
+        await _cluster.ReviseAsync(_cluster.ControlPlane.Spec with { Rollout = new RolloutSpec { Paused = true } });
 
         Assert.Single(_cluster.Revisions());
     }
@@ -47,12 +51,10 @@ public sealed class RevisionControllerTests : IDisposable
     public async Task Reconcile_ThereAndBackAgain_MakesThree()
     {
         await _cluster.ReconcileRevisionsAsync();
-        _cluster.SetSpec(Changed("2h"));
-        await _cluster.ReconcileRevisionsAsync();
-        _cluster.SetSpec(TestSpecs.Spec());
-        await _cluster.ReconcileRevisionsAsync();
+        await _cluster.ReviseAsync(Changed("2h"));
+        await _cluster.ReviseAsync(TestSpecs.Spec());
 
-        Assert.Equal([1, 2, 3], _cluster.Revisions().Select(revision => revision.Number));
+        Assert.Equal([1, 2, 3], Numbers);
         Assert.Equal(3, _cluster.Revisions()[2].ComponentRevisions["kube-apiserver"]);
         Assert.Equal(1, _cluster.Revisions()[2].ComponentRevisions["etcd"]);
     }
@@ -75,33 +77,23 @@ public sealed class RevisionControllerTests : IDisposable
         Assert.Equal(["kube-apiserver"], cluster.Revisions()[^1].Changed);
     }
 
+    private static readonly Dictionary<string, ControlPlaneSpec> RuleBreakers = new(StringComparer.Ordinal)
+    {
+        ["overlap"] = TestSpecs.Spec() with { Networking = new NetworkingSpec { ServiceSubnet = "10.244.0.0/20" } },
+        ["immutable"] = TestSpecs.Spec() with { Networking = new NetworkingSpec { DnsDomain = "other.local" } },
+        ["skip"] = TestSpecs.Spec("v1.22.0"),
+        ["etcd"] = TestSpecs.Spec() with { Etcd = new EtcdSpec { Version = "3.6.2" } },
+    };
+
+    public static TheoryData<string> Rules => [.. RuleBreakers.Keys];
+
     [Theory]
-    [InlineData("overlap")]
-    [InlineData("immutable")]
-    [InlineData("skip")]
-    [InlineData("etcd")]
+    [MemberData(nameof(Rules))]
     public async Task Reconcile_SpecThatBreaksARule_MakesNone(string rule)
     {
         await _cluster.ReconcileRevisionsAsync();
-        var spec = TestSpecs.Spec();
-        switch (rule)
-        {
-            case "overlap":
-                spec.Networking = new NetworkingSpec { ServiceSubnet = "10.244.0.0/20" };
-                break;
-            case "immutable":
-                spec.Networking = new NetworkingSpec { DnsDomain = "other.local" };
-                break;
-            case "skip":
-                spec.Version = "v1.22.0";
-                break;
-            default:
-                spec.Etcd = new EtcdSpec { Version = "3.6.2" };
-                break;
-        }
 
-        _cluster.SetSpec(spec);
-        await _cluster.ReconcileRevisionsAsync();
+        await _cluster.ReviseAsync(RuleBreakers[rule]);
 
         Assert.Single(_cluster.Revisions());
     }
@@ -112,8 +104,7 @@ public sealed class RevisionControllerTests : IDisposable
         PutWorker("v1.18.9");
         await _cluster.ReconcileRevisionsAsync();
         _cluster.PutNode("cp1", target: 1, runs: 1);
-        _cluster.SetSpec(TestSpecs.Spec("v1.21.0"));
-        await _cluster.ReconcileRevisionsAsync();
+        await _cluster.ReviseAsync(TestSpecs.Spec("v1.21.0"));
         Assert.Single(_cluster.Revisions());
         await _cluster.ReconcileStatusAsync();
         Assert.Contains(_cluster.ControlPlane.Status!.Conditions, condition =>
@@ -145,13 +136,12 @@ public sealed class RevisionControllerTests : IDisposable
     {
         for (var i = 1; i <= 14; i++)
         {
-            _cluster.SetSpec(Changed($"{i}h"));
-            await _cluster.ReconcileRevisionsAsync();
+            await _cluster.ReviseAsync(Changed($"{i}h"));
             if (i == 2)
                 _cluster.PutNode("cp1", target: 2, runs: 2);
         }
 
-        Assert.Equal([2, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14], _cluster.Revisions().Select(revision => revision.Number));
+        Assert.Equal([2, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14], Numbers);
     }
 
     [Fact]
@@ -159,10 +149,9 @@ public sealed class RevisionControllerTests : IDisposable
     {
         await TwoOnNodesAsync();
         await _cluster.DeleteRevisionsAsync(2);
-        _cluster.SetSpec(Changed("3h"));
-        await _cluster.ReconcileRevisionsAsync();
+        await _cluster.ReviseAsync(Changed("3h"));
 
-        Assert.Equal([1, 3], _cluster.Revisions().Select(revision => revision.Number));
+        Assert.Equal([1, 3], Numbers);
     }
 
     [Fact]
@@ -190,13 +179,12 @@ public sealed class RevisionControllerTests : IDisposable
     public async Task Reconcile_NewestDeletedBeforeAnyNodeWasTold_StatusRemembersTheNumber()
     {
         await TwoOnNodesAsync();
-        _cluster.SetSpec(Changed("3h"));
-        await _cluster.ReconcileRevisionsAsync();
+        await _cluster.ReviseAsync(Changed("3h"));
         await _cluster.ReconcileStatusAsync();
         await _cluster.DeleteRevisionsAsync(3);
         await _cluster.ReconcileRevisionsAsync();
 
-        Assert.Equal([1, 2, 4], _cluster.Revisions().Select(revision => revision.Number));
+        Assert.Equal([1, 2, 4], Numbers);
     }
 
     [Fact]
@@ -204,10 +192,9 @@ public sealed class RevisionControllerTests : IDisposable
     {
         await TwoOnNodesAsync();
         await _cluster.DeleteRevisionsAsync(2);
-        _cluster.SetSpec(TestSpecs.Spec());
-        await _cluster.ReconcileRevisionsAsync();
+        await _cluster.ReviseAsync(TestSpecs.Spec());
 
-        Assert.Equal([1, 3], _cluster.Revisions().Select(revision => revision.Number));
+        Assert.Equal([1, 3], Numbers);
     }
 
     [Fact]
@@ -231,16 +218,15 @@ public sealed class RevisionControllerTests : IDisposable
         await TwoOnNodesAsync();
         PutOnDisk(_cluster.Revisions()[1]);
         await _cluster.DeleteRevisionsAsync(2);
-        _cluster.SetSpec(
+        await _cluster.ReviseAsync(
             _cluster.ControlPlane.Spec with
             {
                 Scheduler = new SchedulerSpec { ExtraArgs = new Dictionary<string, string> { ["v"] = "4" } },
             }
         );
         await _cluster.ReconcileRevisionsAsync();
-        await _cluster.ReconcileRevisionsAsync();
 
-        Assert.Equal([1, 2, 3], _cluster.Revisions().Select(revision => revision.Number));
+        Assert.Equal([1, 2, 3], Numbers);
         Assert.Equal(["kube-scheduler"], _cluster.Revisions()[2].Changed);
     }
 
@@ -249,15 +235,11 @@ public sealed class RevisionControllerTests : IDisposable
     {
         await TwoOnNodesAsync();
         PutOnDisk(_cluster.Revisions()[1]);
-        await File.AppendAllTextAsync(
-            Path.Combine(_cluster.Disk.Revision(2), "revision.json"),
-            "torn",
-            TestContext.Current.CancellationToken
-        );
+        await File.AppendAllTextAsync(Path.Combine(_cluster.Disk.Revision(2), "revision.json"), "torn", Cancel);
         await _cluster.DeleteRevisionsAsync(2);
         await _cluster.ReconcileRevisionsAsync();
 
-        Assert.Equal([1, 3], _cluster.Revisions().Select(revision => revision.Number));
+        Assert.Equal([1, 3], Numbers);
     }
 
     [Fact]
@@ -269,7 +251,7 @@ public sealed class RevisionControllerTests : IDisposable
         _cluster.Kubernetes.Put(ResourceTypes.Secrets, secret);
         await _cluster.ReconcileRevisionsAsync();
 
-        Assert.Equal([1, 2], _cluster.Revisions().Select(revision => revision.Number));
+        Assert.Equal([1, 2], Numbers);
         Assert.NotNull(_cluster.Kubernetes.Get(ResourceTypes.Secrets, RevisionSecret.Namespace, "revision-2").Metadata.Labels);
     }
 
@@ -292,12 +274,11 @@ public sealed class RevisionControllerTests : IDisposable
                 },
             }
         );
-        _cluster.SetSpec(Changed("3h"));
-        await _cluster.ReconcileRevisionsAsync();
+        await _cluster.ReviseAsync(Changed("3h"));
         await _cluster.ReconcileRevisionsAsync();
 
-        Assert.Equal([1, 2, 3], _cluster.Revisions().Select(revision => revision.Number));
-        var told = await _cluster.Kubernetes.ListAsync(ResourceTypes.Events, null, null, TestContext.Current.CancellationToken);
+        Assert.Equal([1, 2, 3], Numbers);
+        var told = await _cluster.Kubernetes.ListAsync(ResourceTypes.Events, null, null, Cancel);
         Assert.Contains(told.Items, one =>
             one.Reason == "RevisionRefused" && one.Message!.Contains("revision-3", StringComparison.Ordinal)
         );
@@ -313,8 +294,7 @@ public sealed class RevisionControllerTests : IDisposable
     private async Task TwoOnNodesAsync()
     {
         await _cluster.ReconcileRevisionsAsync();
-        _cluster.SetSpec(Changed("2h"));
-        await _cluster.ReconcileRevisionsAsync();
+        await _cluster.ReviseAsync(Changed("2h"));
         _cluster.PutNode("cp1", target: 2, runs: 2);
         _cluster.PutNode("cp2", target: 2, runs: 2);
         await _cluster.ReconcileStatusAsync();
@@ -329,11 +309,4 @@ public sealed class RevisionControllerTests : IDisposable
                 Status = new KubeNodeStatus { NodeInfo = new NodeSystemInfo { KubeletVersion = kubelet } },
             }
         );
-
-    private static ControlPlaneSpec Changed(string eventTtl)
-    {
-        var spec = TestSpecs.Spec();
-        spec.ApiServer = new ApiServerSpec { EventTTL = eventTtl };
-        return spec;
-    }
 }

@@ -73,8 +73,7 @@ public class RolloutControllerTests
         await _cluster.ReconcileRevisionsAsync();
         var spec = TestSpecs.Spec();
         spec.Etcd = spec.Etcd with { SnapshotCount = 5000 };
-        _cluster.SetSpec(spec);
-        await _cluster.ReconcileRevisionsAsync();
+        await _cluster.ReviseAsync(spec);
         foreach (var node in new[] { "cp1", "cp2", "cp3" })
             _cluster.PutNode(node, target: 1, runs: 1);
 
@@ -138,20 +137,8 @@ public class RolloutControllerTests
         foreach (var name in names)
         {
             _cluster.PutNode(name, target: 1, runs: 1);
-            var node = _cluster.Node(name);
             if (name != "cp3")
-            {
-                _cluster.Kubernetes.Put(
-                    ResourceTypes.ControlPlaneNodes,
-                    node with
-                    {
-                        Spec = node.Spec with
-                        {
-                            Restart = new RestartRequest { Id = "5", Components = ["etcd"] },
-                        },
-                    }
-                );
-            }
+                _cluster.EditNode(name, node => node.Spec.Restart = new RestartRequest { Id = "5", Components = ["etcd"] });
         }
 
         _cluster.Etcd = Rollout.Members(true, true, true);
@@ -163,8 +150,7 @@ public class RolloutControllerTests
         Assert.Equal(("cp1", "Restart"), (gate.Holder!.Node, gate.Holder.Operation));
         Assert.Equal(("cp2", "cp1 holds the grant for a requested restart"), (Assert.Single(gate.Waiting).Node, gate.Waiting[0].WaitsFor));
 
-        var first = _cluster.Node("cp1");
-        _cluster.Kubernetes.Put(ResourceTypes.ControlPlaneNodes, first with { Status = first.Status! with { Restarted = "5" } });
+        _cluster.EditNode("cp1", node => node.Status!.Restarted = "5");
         await _cluster.ReconcileRolloutAsync();
         Assert.Equal(["5", "5", null], names.Select(name => _cluster.Node(name).Spec.AllowedRestart));
     }
@@ -201,9 +187,6 @@ public class RolloutControllerTests
     private async Task TwoRevisionsAsync()
     {
         await _cluster.ReconcileRevisionsAsync();
-        var spec = TestSpecs.Spec();
-        spec.ApiServer = new ApiServerSpec { EventTTL = "2h" };
-        _cluster.SetSpec(spec);
-        await _cluster.ReconcileRevisionsAsync();
+        await _cluster.ReviseAsync(StatusSteps.Changed("2h"));
     }
 }

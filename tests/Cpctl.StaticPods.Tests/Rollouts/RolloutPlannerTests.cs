@@ -67,11 +67,7 @@ public class RolloutPlannerTests
     [Fact]
     public void Next_TheNewestRevisionIsMissing_NobodyGoesBack()
     {
-        Assert.Contains(
-            "revision 5",
-            Assert.IsType<RolloutStep.Wait>(RolloutPlanner.Next(State(4, Node(1, 5), Node(2, 5), Node(3, 4)))).Reason,
-            StringComparison.Ordinal
-        );
+        AssertWaits("revision 5", State(4, Node(1, 5), Node(2, 5), Node(3, 4)));
         Assert.IsType<RolloutStep.Wait>(RolloutPlanner.Next(State(0, Node(1, 5), New(2, 0))));
     }
 

@@ -27,7 +27,7 @@ public sealed class SensitiveValuesTests
             {
                 ApiServer = new ApiServerSpec { ExtraFiles = new Dictionary<string, string> { ["webhook.yaml"] = text } },
             };
-        var before = Revision.After(null, RevisionRenderer.Render(With("{token: abc}"), TestSpecs.Facts));
+        var before = TestRevisions.First(With("{token: abc}"));
 
         var diff = Assert.Single(
             RevisionDiff.Between(before, Revision.After(before, RevisionRenderer.Render(With("{token: xyz}"), TestSpecs.Facts))).Files
