@@ -25,9 +25,7 @@ public sealed class AutoUpdatePlannerTests
     [Fact]
     public void Next_NothingObjects_ChoosesTheRelease()
     {
-        var next = AutoUpdatePlanner.Next(
-            Situations.Of(Situations.ControlPlane(Updates with { Windows = [Night] }), new() { Target = Running })
-        );
+        var next = Next(Situations.ControlPlane(Updates with { Windows = [Night] }), new() { Target = Running });
 
         Assert.Null(next.Blocked);
         Assert.Equal(
@@ -71,7 +69,7 @@ public sealed class AutoUpdatePlannerTests
     [MemberData(nameof(Obstacles))]
     public void Next_Obstacle_WaitsAndSaysWhy(string reason, string named, ControlPlane controlPlane)
     {
-        var next = AutoUpdatePlanner.Next(Situations.Of(controlPlane));
+        var next = Next(controlPlane);
 
         Assert.Equal((null, "v1.30.3", reason), (next.Target, next.Available?.Name, next.Blocked?.Reason));
         Assert.Contains(named, next.Blocked!.Message, StringComparison.Ordinal);
@@ -105,7 +103,7 @@ public sealed class AutoUpdatePlannerTests
         var controlPlane = Situations.ControlPlane();
         var release = Situations.Next with { Etcd = offered, Images = ["etcd@new"] };
 
-        var target = AutoUpdatePlanner.Next(Situations.Of(controlPlane, status, null, release)).Target!;
+        var target = Next(controlPlane, status, null, release).Target!;
 
         Assert.Equal(("v1.30.3", chosen, image), (target.Kubernetes, target.Etcd, target.Images.SingleOrDefault()));
     }
@@ -126,9 +124,7 @@ public sealed class AutoUpdatePlannerTests
         var controlPlane = Situations.ControlPlane();
         controlPlane.Spec.Version = "v1.31.0";
 
-        var next = AutoUpdatePlanner.Next(
-            Situations.Of(controlPlane, status, new ControlPlaneUpdateProgress { Failure = new("revision 3 failed on cp1") })
-        );
+        var next = Next(controlPlane, status, new ControlPlaneUpdateProgress { Failure = new("revision 3 failed on cp1") });
 
         Assert.Equal((status.Target, 0), (next.Target, next.Failed.Count));
     }
@@ -169,7 +165,7 @@ public sealed class AutoUpdatePlannerTests
     [Fact]
     public void Next_AutomaticNone_OnlyNamesTheRelease()
     {
-        var next = AutoUpdatePlanner.Next(Situations.Of(Situations.ControlPlane(Updates with { Automatic = AutomaticUpdates.None })));
+        var next = Next(Situations.ControlPlane(Updates with { Automatic = AutomaticUpdates.None }));
 
         Assert.Equal(("v1.30.3", null, null), (next.Available?.Name, next.Blocked, next.Target));
     }
@@ -179,11 +175,9 @@ public sealed class AutoUpdatePlannerTests
     {
         var status = new UpdatesStatus { Failed = [Failed] };
 
-        var waits = AutoUpdatePlanner.Next(Situations.Of(Situations.ControlPlane(), status));
+        var waits = Next(Situations.ControlPlane(), status);
         Assert.Equal((null, ConditionReasons.ReleaseFailed), (waits.Target, waits.Blocked?.Reason));
-        var goesOn = AutoUpdatePlanner.Next(
-            Situations.Of(Situations.ControlPlane(), status, null, Situations.Next, TestPublisher.Release("v1.30.4", Now))
-        );
+        var goesOn = Next(Situations.ControlPlane(), status, null, Situations.Next, TestPublisher.Release("v1.30.4", Now));
         Assert.Equal("v1.30.4", goesOn.Target?.Name);
     }
 
@@ -195,7 +189,7 @@ public sealed class AutoUpdatePlannerTests
     {
         var failed = Failed with { RetryAt = Now + (hours * TimeSpan.FromHours(1)) };
 
-        var next = AutoUpdatePlanner.Next(Situations.Of(Situations.ControlPlane(), new() { Failed = [failed] }));
+        var next = Next(Situations.ControlPlane(), new() { Failed = [failed] });
 
         Assert.Equal((isTried, isTried ? 0 : 1), (next.Target is not null, next.Failed.Count));
     }
@@ -289,31 +283,24 @@ public sealed class AutoUpdatePlannerTests
     {
         var status = new UpdatesStatus { Target = Running with { CpctlImage = "r.example:5000/cpctl:0.0.9" } };
 
-        Assert.Null(AutoUpdatePlanner.Next(Situations.Of(Situations.ControlPlane(), status)).Target!.CpctlImage);
+        Assert.Null(Next(Situations.ControlPlane(), status).Target!.CpctlImage);
     }
 
     [Fact]
     public void MissingSecurityFixes_AreThoseOfLaterPatchesOfAnyChannel()
     {
-        var index = TestPublisher.Index(
-            Now,
-            1,
-            TestPublisher.Release("v1.30.2", Now) with
-            {
-                SecurityFixes = ["CVE-1"],
-            },
-            TestPublisher.Release("v1.30.3", Now) with
-            {
-                SecurityFixes = ["CVE-3", "CVE-2"],
-                Channels = ["fast"],
-            },
-            TestPublisher.Release("v1.30.4", Now) with
-            {
-                SecurityFixes = ["CVE-4"],
-                Withdrawn = "no",
-            }
-        );
+        var running = TestPublisher.Release("v1.30.2", Now) with { SecurityFixes = ["CVE-1"] };
+        var fast = TestPublisher.Release("v1.30.3", Now) with { SecurityFixes = ["CVE-3", "CVE-2"], Channels = ["fast"] };
+        var withdrawn = TestPublisher.Release("v1.30.4", Now) with { SecurityFixes = ["CVE-4"], Withdrawn = "no" };
+        var index = TestPublisher.Index(Now, 1, running, fast, withdrawn);
 
         Assert.Equal(["CVE-2", "CVE-3"], ReleaseSelector.MissingSecurityFixes(index, Situations.ControlPlane()));
     }
+
+    private static UpdatesStatus Next(
+        ControlPlane controlPlane,
+        UpdatesStatus? status = null,
+        ControlPlaneUpdateProgress? outcome = null,
+        params Release[] releases
+    ) => AutoUpdatePlanner.Next(Situations.Of(controlPlane, status, outcome, releases));
 }

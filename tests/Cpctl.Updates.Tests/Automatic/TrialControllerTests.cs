@@ -134,15 +134,8 @@ public sealed class TrialControllerTests
             .Order(StringComparer.Ordinal);
 
     private void Request(string value) =>
-        _cluster.Kubernetes.Put(
-            ResourceTypes.ControlPlanes,
-            _cluster.ControlPlane with
-            {
-                Metadata = _cluster.ControlPlane.Metadata with
-                {
-                    Annotations = new Dictionary<string, string>(StringComparer.Ordinal) { [UpgradeTrialAnnotation.Annotation] = value },
-                },
-            }
+        _cluster.EditControlPlane(stored =>
+            stored.Metadata.Annotations = new Dictionary<string, string> { [UpgradeTrialAnnotation.Annotation] = value }
         );
 
     private async Task<IReadOnlyList<ConfigProblem>> ProblemsAsync(ControlPlaneSpec spec)

@@ -46,9 +46,7 @@ public sealed class UpdateControllerTests
         await ReconcileAsync();
         await _cluster.ReconcileRevisionsAsync();
         _cluster.PutNode("cp1", target: 2, runs: 1, failed: 2);
-        var node = _cluster.Node("cp1");
-        node.Status!.MissingImage = "r.example/etcd:1";
-        _cluster.Kubernetes.Put(ResourceTypes.ControlPlaneNodes, node);
+        _cluster.EditNode("cp1", node => node.Status!.MissingImage = "r.example/etcd:1");
 
         await _cluster.ReconcileRolloutAsync();
         await ReconcileAsync();
@@ -143,11 +141,7 @@ public sealed class UpdateControllerTests
 
         Assert.Null(Updates.Target);
         Assert.Contains(_cluster.ControlPlane.Status!.Conditions, condition => condition is { Type: "UpdateAvailable", Status: "Unknown" });
-        Assert.Contains(
-            "it is signed with key 2",
-            _cluster.ControlPlane.Status.Conditions.Single(condition => condition.Type == "UpdateBlocked").Message,
-            StringComparison.Ordinal
-        );
+        Assert.Contains("it is signed with key 2", _cluster.Condition("UpdateBlocked").Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -207,14 +201,12 @@ public sealed class UpdateControllerTests
     {
         await SettleAsync(1);
         _rehearsal = RehearsalPhases.Harmful;
-        _cluster.SetSpec(
-            _cluster.ControlPlane.Spec with
-            {
-                Version = "v1.20.3",
-                Upgrade = new() { Rehearse = true },
-            }
-        );
-        await _cluster.ReconcileRevisionsAsync();
+        var edited = _cluster.ControlPlane.Spec with
+        {
+            Version = "v1.20.3",
+            Upgrade = new() { Rehearse = true },
+        };
+        await _cluster.ReviseAsync(edited);
 
         Assert.Equal((RolloutPhase.RollingOut, 1L), await StepAsync());
         Rehearse();
@@ -235,6 +227,14 @@ public sealed class UpdateControllerTests
             RolloutReportBuilder.Of(_cluster.ControlPlane, [_cluster.Node("cp1"), _cluster.Node("cp2")], _cluster.Time.GetUtcNow()).Phase;
     }
 
+    private static EtcdMemberStatus HealthyMember(int id) =>
+        new()
+        {
+            Name = $"cp{id}",
+            Id = $"{id}",
+            Healthy = true,
+        };
+
     private void Publish(string kubernetes) => _releases.Add(TestPublisher.Release(kubernetes, _cluster.Time.GetUtcNow()));
 
     /// <summary>Both nodes run a revision, and there is a backup of now.</summary>
@@ -244,37 +244,12 @@ public sealed class UpdateControllerTests
             await _cluster.ReconcileRevisionsAsync();
         _cluster.PutNode("cp1", target: revision, runs: revision);
         _cluster.PutNode("cp2", target: revision, runs: revision);
-        var now = _cluster.Time.GetUtcNow();
-        var controlPlane = _cluster.ControlPlane;
-        var etcd = new EtcdClusterStatus
+        _cluster.EditControlPlane(stored =>
         {
-            Members =
-            [
-                new()
-                {
-                    Name = "cp1",
-                    Id = "1",
-                    Healthy = true,
-                },
-                new()
-                {
-                    Name = "cp2",
-                    Id = "2",
-                    Healthy = true,
-                },
-            ],
-        };
-        _cluster.Kubernetes.Put(
-            ResourceTypes.ControlPlanes,
-            controlPlane with
-            {
-                Status = (controlPlane.Status ?? new()) with
-                {
-                    Backup = new BackupStatus { LastVerifiedAt = now },
-                    Etcd = etcd,
-                },
-            }
-        );
+            stored.Status ??= new();
+            stored.Status.Backup = new BackupStatus { LastVerifiedAt = _cluster.Time.GetUtcNow() };
+            stored.Status.Etcd = new EtcdClusterStatus { Members = [HealthyMember(1), HealthyMember(2)] };
+        });
         await _cluster.ReconcileRolloutAsync();
         await _cluster.ReconcileStatusAsync();
     }

@@ -47,7 +47,7 @@ public sealed class UpdatedKubeletsTests
         var node = Node("cp1", given, runs);
         (node.Status!.Phase, node.Status.FailureReason, node.Status.LastHeartbeat) = (phase, "it ended", Now.AddMinutes(-silentMinutes));
 
-        var outcome = KubeletUpdateState.Of(Cluster(0, hold: false).Spec, [], [node], [KubeNode("cp1", runs)], Now);
+        var outcome = KubeletUpdateState.Of(Cluster(0, hold: false).Spec, [], [node], [Waves.Node("cp1", runs)], Now);
 
         Assert.Equal((behind, failure), (outcome.Behind.SingleOrDefault(), outcome.Failure?.Message));
     }
@@ -58,7 +58,7 @@ public sealed class UpdatedKubeletsTests
             PoolRollouts.Unpooled,
             cluster,
             [.. nodes.Select(one => one.Node)],
-            [.. nodes.Select(one => KubeNode(one.Node.Metadata.Name!, one.Kubelet))],
+            [.. nodes.Select(one => Waves.Node(one.Node.Metadata.Name!, one.Kubelet))],
             new Dictionary<string, Secret>(StringComparer.Ordinal),
             Now
         );
@@ -94,15 +94,4 @@ public sealed class UpdatedKubeletsTests
                     Source = new() { Type = KubeletSourceSpec.ImageType, Image = $"registry.k8s.io/kubelet:{version}" },
                 }
             );
-
-    private static KubeNode KubeNode(string name, string version) =>
-        new()
-        {
-            Metadata = new() { Name = name },
-            Status = new()
-            {
-                NodeInfo = new() { KubeletVersion = version },
-                Conditions = [new() { Type = "Ready", Status = "True" }],
-            },
-        };
 }

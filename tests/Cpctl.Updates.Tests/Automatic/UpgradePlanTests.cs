@@ -78,7 +78,7 @@ public sealed class UpgradePlanTests
         var source = new KubeletSpec { Source = new KubeletSourceSpec { Type = KubeletSourceSpec.ImageType } };
         var facts = Facts(Spec("v1.21.0", "3.4.23") with { Kubelet = source }, Spec("v1.20.2", "3.4.23"));
 
-        var plan = UpgradePlan.Of(facts with { Nodes = [facts.Nodes[0], facts.Nodes[1], facts.Nodes[2] with { Pool = "own" }] });
+        var plan = PlanOn(facts, [facts.Nodes[0], facts.Nodes[1], facts.Nodes[2] with { Pool = "own" }]);
 
         var kubelets = plan.Components.Where(change => change.Component == ComponentNames.Kubelet).ToArray();
         Assert.Equal(["v1.21.0: cp1, cp2", ": cp3"], kubelets.Select(change => $"{change.To}: {string.Join(", ", change.Nodes)}"));
@@ -93,24 +93,10 @@ public sealed class UpgradePlanTests
     {
         var facts = Facts(Spec("v1.20.2", "3.5.30"), Spec("v1.20.2", "3.4.23"));
         var images = new[] { "registry.k8s.io/etcd:3.5.30" };
-        var plan = UpgradePlan.Of(
-            facts with
-            {
-                Nodes =
-                [
-                    facts.Nodes[0] with
-                    {
-                        Images = images,
-                        NamesAllImages = true,
-                    },
-                    facts.Nodes[1] with
-                    {
-                        NamesAllImages = true,
-                    },
-                    facts.Nodes[2],
-                ],
-            }
-        );
+        var having = facts.Nodes[0] with { Images = images, NamesAllImages = true };
+        var lacking = facts.Nodes[1] with { NamesAllImages = true };
+
+        var plan = PlanOn(facts, [having, lacking, facts.Nodes[2]]);
 
         Assert.Equal([true, false, null], plan.Images.Where(image => image.Image == images[0]).Select(image => image.Present));
         Assert.Contains(plan.Findings, finding =>
@@ -126,12 +112,7 @@ public sealed class UpgradePlanTests
         wanted.Images.ApiServer = "registry.k8s.io/kube-apiserver:v1.20.2@sha256:5f1e";
         var facts = Facts(wanted, Spec("v1.20.2", "3.5.30"));
 
-        var plan = UpgradePlan.Of(
-            facts with
-            {
-                Nodes = [facts.Nodes[0] with { Images = ["registry.k8s.io/kube-apiserver@sha256:5f1e"], NamesAllImages = true }],
-            }
-        );
+        var plan = PlanOn(facts, [facts.Nodes[0] with { Images = ["registry.k8s.io/kube-apiserver@sha256:5f1e"], NamesAllImages = true }]);
 
         Assert.True(plan.Images.Single(image => image.Image == wanted.Images.ApiServer).Present);
     }
@@ -155,7 +136,7 @@ public sealed class UpgradePlanTests
         var wanted = Spec("v1.20.3", "3.5.30") with { KubeProxy = new KubeProxySpec { Enabled = true } };
         var facts = Facts(wanted, Spec("v1.20.2", "3.5.30"));
 
-        var plan = UpgradePlan.Of(facts with { Nodes = [.. facts.Nodes.Select(node => node with { NamesAllImages = true })] });
+        var plan = PlanOn(facts, facts.Nodes.Select(node => node with { NamesAllImages = true }));
 
         Assert.Contains(
             "after the upgrade of the API servers",
@@ -169,12 +150,7 @@ public sealed class UpgradePlanTests
     {
         var facts = Facts(Spec("v1.23.0", "3.5.30"), Spec("v1.22.0", "3.5.30"));
 
-        var plan = UpgradePlan.Of(
-            facts with
-            {
-                Nodes = [.. facts.Nodes.Take(2).Select(node => node with { Kubelet = "v1.22.0" }), facts.Nodes[2]],
-            }
-        );
+        var plan = PlanOn(facts, [.. facts.Nodes.Take(2).Select(node => node with { Kubelet = "v1.22.0" }), facts.Nodes[2]]);
 
         var refusal = Assert.Single(plan.Findings, finding => finding.Severity == Severity.Error);
         Assert.Equal("spec.version", refusal.About);
@@ -187,12 +163,7 @@ public sealed class UpgradePlanTests
     {
         var facts = Facts(Spec("v1.20.3", "3.5.30"), Spec("v1.20.2", "3.5.30"));
 
-        var plan = UpgradePlan.Of(
-            facts with
-            {
-                Nodes = [.. facts.Nodes.Take(2), facts.Nodes[2] with { Kubelet = "v0.0.0-master+$Format:%H$" }],
-            }
-        );
+        var plan = PlanOn(facts, [.. facts.Nodes.Take(2), facts.Nodes[2] with { Kubelet = "v0.0.0-master+$Format:%H$" }]);
 
         Assert.Contains(plan.Findings, finding =>
             finding is { Severity: Severity.Warning, About: "cp3" } && finding.What.Contains("not a release", StringComparison.Ordinal)
@@ -250,7 +221,7 @@ public sealed class UpgradePlanTests
     {
         var facts = Facts(Spec(to, "3.6.11"), Spec(from, "3.6.11"));
 
-        var plan = UpgradePlan.Of(facts with { Nodes = [.. facts.Nodes.Select(node => node with { Runtime = runtime })] });
+        var plan = PlanOn(facts, facts.Nodes.Select(node => node with { Runtime = runtime }));
 
         Assert.Equal(
             expected is null ? [] : [$"cp1, cp2, cp3: {expected}"],
@@ -277,14 +248,9 @@ public sealed class UpgradePlanTests
         var kubelet = failCgroupV1 is null ? null : new KubeletSpec { Configuration = new() { ["failCgroupV1"] = failCgroupV1 } };
         var facts = Facts(Spec(to, "3.6.11") with { Kubelet = kubelet }, Spec(from, "3.6.11"));
 
-        var plan = UpgradePlan.Of(
-            facts with
-            {
-                Nodes =
-                [
-                    .. facts.Nodes.Select(node => node with { Kubelet = from, Runtime = "containerd://1.7.27", CgroupVersion = cgroups }),
-                ],
-            }
+        var plan = PlanOn(
+            facts,
+            facts.Nodes.Select(node => node with { Kubelet = from, Runtime = "containerd://1.7.27", CgroupVersion = cgroups })
         );
 
         Assert.True(plan.IsPossible);
@@ -324,7 +290,7 @@ public sealed class UpgradePlanTests
     {
         var facts = Facts(Spec("v1.20.2", "3.5.30"), Spec("v1.20.2", "3.4.23"));
 
-        var plan = UpgradePlan.Of(facts with { Nodes = [.. facts.Nodes.Take(2)] });
+        var plan = PlanOn(facts, facts.Nodes.Take(2));
 
         Assert.Contains(plan.Findings, finding =>
             finding.Severity == Severity.Warning && finding.What.Contains("the rollout waits", StringComparison.Ordinal)
@@ -338,6 +304,9 @@ public sealed class UpgradePlanTests
     [InlineData(31, 32, 2)]
     public void RemovedApis_OfOneStep_AreThoseOfTheGuide(int from, int to, int count) =>
         Assert.Equal(count, RemovedApiTable.Between(from, to).Count());
+
+    private static UpgradePlan PlanOn(UpgradePlanInputs facts, IEnumerable<UpgradeNode> nodes) =>
+        UpgradePlan.Of(facts with { Nodes = [.. nodes] });
 
     private static ControlPlaneSpec Spec(string version, string etcd) =>
         new()

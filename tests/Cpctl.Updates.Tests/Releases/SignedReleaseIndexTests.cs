@@ -59,16 +59,8 @@ public sealed class SignedReleaseIndexTests
     public void Open_OldOrExpired_IsRefused()
     {
         var index = Of(Text, OfHash);
-        Assert.Contains(
-            "index 8 was accepted before",
-            Assert.Throws<InvalidDataException>(() => index.Open([Key], 8, Now)).Message,
-            StringComparison.Ordinal
-        );
-        Assert.Contains(
-            "it expired 2026-02-01",
-            Assert.Throws<InvalidDataException>(() => index.Open([Key], 7, Now.AddDays(31))).Message,
-            StringComparison.Ordinal
-        );
+        Refuses("index 8 was accepted before", index, seen: 8);
+        Refuses("it expired 2026-02-01", index, seen: 7, daysLater: 31);
     }
 
     [Theory]
@@ -81,11 +73,7 @@ public sealed class SignedReleaseIndexTests
     {
         var publisher = new TestPublisher();
 
-        var refusal = Assert.Throws<InvalidDataException>(() =>
-            publisher.Sign(Encoding.UTF8.GetBytes(text)).Open([publisher.PublicKey], null, Now)
-        );
-
-        Assert.Contains(named, refusal.Message, StringComparison.Ordinal);
+        Refuses(named, publisher.Sign(Encoding.UTF8.GetBytes(text)), publisher.PublicKey);
     }
 
     public static TheoryData<string, Release> BadReleases
@@ -115,9 +103,7 @@ public sealed class SignedReleaseIndexTests
         var publisher = new TestPublisher();
         var index = TestPublisher.Index(Now, 1, TestPublisher.Release("v1.30.1", Now) with { Name = "other" }, release);
 
-        var refusal = Assert.Throws<InvalidDataException>(() => publisher.Sign(index).Open([publisher.PublicKey], null, Now));
-
-        Assert.Contains(named, refusal.Message, StringComparison.Ordinal);
+        Refuses(named, publisher.Sign(index), publisher.PublicKey);
     }
 
     [Fact]
@@ -126,6 +112,9 @@ public sealed class SignedReleaseIndexTests
 
     private static SignedReleaseIndex Of(string text, string signature) => new(Encoding.UTF8.GetBytes(text), signature);
 
-    private static void Refuses(string why, SignedReleaseIndex index) =>
-        Assert.Contains(why, Assert.Throws<InvalidDataException>(() => index.Open([Key], null, Now)).Message, StringComparison.Ordinal);
+    private static void Refuses(string why, SignedReleaseIndex index, string key = Key, long? seen = null, int daysLater = 0)
+    {
+        var refusal = Assert.Throws<InvalidDataException>(() => index.Open([key], seen, Now.AddDays(daysLater)));
+        Assert.Contains(why, refusal.Message, StringComparison.Ordinal);
+    }
 }

@@ -7,6 +7,7 @@ namespace Cpctl.Updates.Tests.Verification;
 [Trait("Category", "Unit")]
 public sealed class PodDiagnosisTests
 {
+    private static readonly PodStatus Pending = new() { Phase = "Pending" };
     private static readonly KubeNode Ready = Node(new Condition { Type = "Ready", Status = ConditionStatus.True });
 
     private static readonly KubeNode Lost = Node(
@@ -45,26 +46,14 @@ public sealed class PodDiagnosisTests
 
     [Fact]
     public void Of_NobodySchedules_NamesTheScheduler() =>
-        Assert.Contains(
-            "kube-scheduler",
-            PodDiagnosis.Of(Pod(null, new PodStatus { Phase = "Pending" }), []).Remedy,
-            StringComparison.Ordinal
-        );
+        Assert.Contains("kube-scheduler", PodDiagnosis.Of(Pod(null, Pending), []).Remedy, StringComparison.Ordinal);
 
     [Fact]
     public void Of_ImageCannotBePulled_QuotesTheKubelet() =>
         Says(
             "the image of cpctl can't be used: ErrImagePull: connection refused",
             "cpctl images load",
-            Pod(
-                "cp1",
-                Status(
-                    new ContainerState
-                    {
-                        Waiting = new WaitingContainer { Reason = "ErrImagePull", Message = "connection refused" },
-                    }
-                )
-            )
+            Pod("cp1", Waiting("ErrImagePull", "connection refused"))
         );
 
     [Fact]
@@ -72,7 +61,7 @@ public sealed class PodDiagnosisTests
         Says(
             "the pod does not start: FailedCreatePodSandBox: no CNI configuration",
             "network plugin",
-            Pod("cp1", Status(new ContainerState { Waiting = new WaitingContainer { Reason = "ContainerCreating" } })),
+            Pod("cp1", Waiting("ContainerCreating")),
             Ready,
             Warning("node-0", "FailedCreatePodSandBox", "too early", 1),
             Warning("node-0", "FailedCreatePodSandBox", "no CNI configuration", 2),
@@ -84,13 +73,13 @@ public sealed class PodDiagnosisTests
         Says(
             "the node is not Ready: NodeStatusUnknown: Kubelet stopped posting node status.",
             "systemctl status kubelet",
-            Pod("cp1", new PodStatus { Phase = "Pending" }),
+            Pod("cp1", Pending),
             Lost
         );
 
     [Fact]
     public void Of_KubeletIsSilentAndNodeStillLooksReady_NamesTheKubelet() =>
-        Says("the kubelet does not start the pod", "systemctl status kubelet", Pod("cp1", new PodStatus { Phase = "Pending" }), Ready);
+        Says("the kubelet does not start the pod", "systemctl status kubelet", Pod("cp1", Pending), Ready);
 
     [Fact]
     public void Of_KubeletRefuses_QuotesItsReason() =>
@@ -149,6 +138,14 @@ public sealed class PodDiagnosisTests
             HostIP = "10.0.0.1",
             ContainerStatuses = [new ContainerStatus { Name = "verify", State = state }],
         };
+
+    private static PodStatus Waiting(string reason, string? message = null) =>
+        Status(
+            new ContainerState
+            {
+                Waiting = new WaitingContainer { Reason = reason, Message = message },
+            }
+        );
 
     private static KubeNode Node(Condition condition) =>
         new()
