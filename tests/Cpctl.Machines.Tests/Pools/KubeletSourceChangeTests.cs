@@ -65,25 +65,23 @@ public sealed class KubeletSourceChangeTests
         Assert.Equal("SetKubelet w1", Next(Cluster("proven", KubeletSourceSpec.ImageType)));
     }
 
-    private static ControlPlane Cluster(string state, string type, string? image = null)
-    {
-        var cluster = Waves.Cluster(state);
-        cluster.Spec.Kubelet = new()
+    private static KubeletSpec Kubelet(string type, string? image) =>
+        new()
         {
             Source = new() { Type = type, Image = image },
         };
+
+    private static ControlPlane Cluster(string state, string type, string? image = null)
+    {
+        var cluster = Waves.Cluster(state);
+        cluster.Spec.Kubelet = Kubelet(type, image);
         return cluster;
     }
 
     private static ControlPlaneNode FromImage(string name)
     {
         var node = Waves.Worker(name);
-        node.Spec.PoolKubelet = PoolKubelet.Write(
-            new()
-            {
-                Source = new() { Type = KubeletSourceSpec.ImageType, Image = Image },
-            }
-        );
+        node.Spec.PoolKubelet = PoolKubelet.Write(Kubelet(KubeletSourceSpec.ImageType, Image));
         node.Status!.PoolKubeletId = PoolKubelet.IdOf(node.Spec.PoolKubelet);
         node.Status.Kubelet = new() { Image = Image };
         return node;
@@ -96,18 +94,5 @@ public sealed class KubeletSourceChangeTests
         node.Status!.Machine = new() { Id = machine.Configuration.Id, Phase = phase };
     }
 
-    private string Next(ControlPlane cluster)
-    {
-        KubeNode[] kubeNodes = [Waves.Node("w1"), Waves.Node("w2")];
-        var view = PoolRollouts.Of(PoolRollouts.Unpooled, cluster, _nodes, kubeNodes, new Dictionary<string, Secret>(), Waves.Now);
-        var changes = NodeChangePlanner.Next(
-            cluster,
-            [view],
-            WorkerSettingsRollout.Of(cluster, [], [], [], Waves.Now),
-            _nodes,
-            kubeNodes,
-            Waves.Now
-        );
-        return string.Join(", ", changes.Select(change => $"{change.GetType().Name} {change.Node.Metadata.Name}"));
-    }
+    private string Next(ControlPlane cluster) => UnpooledChanges.Next(cluster, _nodes, Waves.Version);
 }

@@ -23,13 +23,7 @@ public sealed class KubeletSourceSelectorTests
     [InlineData(Pinned, "Image", "registry.k8s.io/kubelet:v1.20.2")]
     public void Resolve_ClusterAndPool_ThePoolsSourceCounts(string? cluster, string? pool, string? image)
     {
-        var given = KubeletSourceSelector.Resolve(
-            pool is null ? null : Kubelet(pool),
-            TestSpecs.Spec() with
-            {
-                Kubelet = Kubelet(cluster),
-            }
-        );
+        var given = KubeletSourceSelector.Resolve(Kubelet(pool), TestSpecs.Spec() with { Kubelet = Kubelet(cluster) });
 
         Assert.Equal(image, given?.Source?.Image);
         Assert.Equal(image is null, PoolKubelet.Write(given) is null);

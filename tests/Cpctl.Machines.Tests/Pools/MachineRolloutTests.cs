@@ -1,7 +1,6 @@
 using System.Net;
 using System.Text;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Api.Contract.Status;
 using Cpctl.KubeClient;
 using Cpctl.Machines.Configuration;
 using Cpctl.Machines.Pools;
@@ -155,7 +154,7 @@ public sealed class MachineRolloutTests
         await ReportAsync("w2", Applied, status => status.Drift = ["/etc/motd is missing"]);
         Assert.Equal((PoolConditionReasons.Drifted, "on w2, /etc/motd is missing"), (Verdict.Reason, Verdict.Message));
 
-        _cluster.Kubernetes.Put(ResourceTypes.ControlPlaneNodes, _cluster.Node("w2") with { Spec = Spec("w2") with { Pool = null } });
+        _cluster.EditNode("w2", node => node.Spec.Pool = null);
         await SettleAsync();
         Assert.Equal((PoolConditionReasons.AsExpected, AssignedMachineConfig.NoneId), (Verdict.Reason, Spec("w2").PoolMachine!.Id));
     }
@@ -165,7 +164,7 @@ public sealed class MachineRolloutTests
     {
         AddWorker("w3");
         AddWorker("w4");
-        await PutPoolWithPendingUpdatesAsync($"{Updates}\nmaxUnavailable: 2", "w1", "w2", "w3", "w4");
+        await PutPoolWithPendingUpdatesAsync($"{Updates}\nmaxUnavailable: 2");
         Assert.Equal(["w1"], Updating());
         Assert.Equal((PoolConditionReasons.RollingOut, "w1 is drained for updates"), (Verdict.Reason, Verdict.Message));
 
@@ -187,7 +186,7 @@ public sealed class MachineRolloutTests
     public async Task Updates_OtherPackagesThanThoseProved_GoToOneNodeFirstAgain()
     {
         AddWorker("w3");
-        await PutPoolWithPendingUpdatesAsync($"{Updates}\nmaxUnavailable: 2", "w1", "w2", "w3");
+        await PutPoolWithPendingUpdatesAsync($"{Updates}\nmaxUnavailable: 2");
         await ReportPendingAsync("w2", "later");
         await ReportPendingAsync("w3", "later");
 
@@ -199,7 +198,7 @@ public sealed class MachineRolloutTests
     [Fact]
     public async Task Updates_ThatFail_StopThePoolAndKeepTheNodeCordonedUntilItsRetrySucceeds()
     {
-        await PutPoolWithPendingUpdatesAsync(Updates, "w1", "w2");
+        await PutPoolWithPendingUpdatesAsync(Updates);
 
         await ReportAsync("w1", Failed, status => status.Updates = new() { Failure = "containerd.service does not start" });
         Assert.Equal((PoolConditionReasons.UpdateFailed, true), (Verdict.Reason, IsCordoned("w1")));
@@ -224,7 +223,7 @@ public sealed class MachineRolloutTests
     [Fact]
     public async Task Updates_NodeDoesNotComeBack_StopThePool()
     {
-        await PutPoolWithPendingUpdatesAsync($"{Updates}\nmaxUnavailable: 2", "w1", "w2");
+        await PutPoolWithPendingUpdatesAsync($"{Updates}\nmaxUnavailable: 2");
         await ReportAsync("w1", RebootRequired);
 
         _cluster.Time.Advance(TimeSpan.FromMinutes(7));
@@ -239,7 +238,7 @@ public sealed class MachineRolloutTests
     [InlineData("dies")]
     public async Task Updates_FirstNodeIsRemovedAfterItsFailure_StayStoppedUntilARetry(string fate)
     {
-        await PutPoolWithPendingUpdatesAsync(Updates, "w1", "w2");
+        await PutPoolWithPendingUpdatesAsync(Updates);
         await ReportAsync("w1", fate == "fails" ? Failed : RebootRequired);
         _cluster.Time.Advance(TimeSpan.FromMinutes(2));
         await ReportPendingAsync("w2");
@@ -261,9 +260,7 @@ public sealed class MachineRolloutTests
     {
         var opens = _cluster.Time.GetUtcNow().AddHours(2);
         await PutPoolWithPendingUpdatesAsync(
-            $"machine: {{updates: {{automatic: Security, windows: [{{schedule: '{opens.Minute} {opens.Hour} * * *', duration: 1h}}]}}}}",
-            "w1",
-            "w2"
+            $"machine: {{updates: {{automatic: Security, windows: [{{schedule: '{opens.Minute} {opens.Hour} * * *', duration: 1h}}]}}}}"
         );
         Assert.Equal((PoolConditionReasons.AsExpected, false), (Verdict.Reason, IsCordoned("w1")));
         Assert.Contains("updates are pending on w1, w2: the next window opens", Verdict.Message, StringComparison.Ordinal);
@@ -283,7 +280,7 @@ public sealed class MachineRolloutTests
     [InlineData("{automatic: All, windows: [{schedule: '0 25 * * *', duration: 1h}]}", PoolConditionReasons.Invalid)]
     public async Task Updates_TurnedOffOrInvalid_BeginOnNoFurtherNode(string updates, string reason)
     {
-        await PutPoolWithPendingUpdatesAsync(Updates, "w1", "w2");
+        await PutPoolWithPendingUpdatesAsync(Updates);
 
         await PutPoolAsync($"machine: {{updates: {updates}}}");
         await ReportPendingAsync("w1");
@@ -307,10 +304,10 @@ public sealed class MachineRolloutTests
         return names;
     }
 
-    private async Task PutPoolWithPendingUpdatesAsync(string spec, params string[] names)
+    private async Task PutPoolWithPendingUpdatesAsync(string spec)
     {
         await PutPoolAsync(spec);
-        foreach (var name in names)
+        foreach (var name in _workers)
             await ReportPendingAsync(name);
     }
 
@@ -320,33 +317,11 @@ public sealed class MachineRolloutTests
     private void AddWorker(string name)
     {
         _workers.Add(name);
-        var machine = MachineServiceReport.Untouched.Status;
-        _cluster.Kubernetes.Put(
-            ResourceTypes.ControlPlaneNodes,
-            new ControlPlaneNode
-            {
-                Metadata = new() { Name = name },
-                Spec = new() { Role = NodeRoles.Worker, Pool = "pool" },
-                Status = new()
-                {
-                    Phase = AgentPhases.Ready,
-                    LastHeartbeat = _cluster.Time.GetUtcNow(),
-                    Machine = machine,
-                },
-            }
-        );
-        _cluster.Kubernetes.Put(
-            ResourceTypes.Nodes,
-            new KubeNode
-            {
-                Metadata = new() { Name = name },
-                Status = new()
-                {
-                    Conditions = [new() { Type = "Ready", Status = "True" }],
-                    NodeInfo = new() { KubeletVersion = "v1.20.1" },
-                },
-            }
-        );
+        var node = Waves.Worker(name, "pool");
+        node.Status!.LastHeartbeat = _cluster.Time.GetUtcNow();
+        node.Status.Machine = MachineServiceReport.Untouched.Status;
+        _cluster.Kubernetes.Put(ResourceTypes.ControlPlaneNodes, node);
+        _cluster.Kubernetes.Put(ResourceTypes.Nodes, Waves.Node(name, "v1.20.1"));
     }
 
     private ControlPlaneNodeSpec Spec(string name) => _cluster.Node(name).Spec;

@@ -94,7 +94,7 @@ public sealed class NodePoolControllerTests
         await _cluster.ReconcilePoolsAsync();
         Assert.Equal(["own", "zone"], Labels("w1").Keys.Order());
 
-        PutSpec("w1", spec => spec with { Pool = null });
+        _cluster.EditNode("w1", node => node.Spec.Pool = null);
         await _cluster.ReconcilePoolsAsync();
         Assert.Equal(["own"], Labels("w1").Keys);
         Assert.Null(_cluster.Node("w1").Spec.PoolLabels);
@@ -105,7 +105,7 @@ public sealed class NodePoolControllerTests
     {
         await _cluster.WellAsync();
         await _cluster.ReconcileStatusAsync();
-        PutSpec("w1", spec => spec with { PoolLabels = ["own"] });
+        _cluster.EditNode("w1", node => node.Spec.PoolLabels = ["own"]);
         PutPool(null, label: "site");
         await _cluster.ReconcilePoolsAsync();
         PutReady("w1", ConditionStatus.False);
@@ -119,9 +119,7 @@ public sealed class NodePoolControllerTests
         Assert.All(["w1", "w2"], name => Assert.Equal(KeyValuePair.Create("own", "1"), Assert.Single(Labels(name))));
         Assert.Equal("2 0 2 False MarksFailed", Status());
 
-        var cluster = _cluster.ControlPlane;
-        cluster.Status!.Rollouts = [new() { Name = "pool/gpu", Phase = BatchRolloutSummary.Failed }];
-        _cluster.Kubernetes.Put(ResourceTypes.ControlPlanes, cluster);
+        _cluster.EditControlPlane(cluster => cluster.Status!.Rollouts = [new() { Name = "pool/gpu", Phase = BatchRolloutSummary.Failed }]);
         var retry = new RolloutRetry(_cluster.Kubernetes, new ImpatientTime(_cluster.Time.GetUtcNow()), TextWriter.Null);
         await retry.RunAsync(dryRun: false, TestContext.Current.CancellationToken);
         await _cluster.ReconcilePoolsAsync();
@@ -168,7 +166,7 @@ public sealed class NodePoolControllerTests
         Assert.StartsWith("spec.registries[0].host: ", Pool().Status!.Conditions[0].Message, StringComparison.Ordinal);
         Assert.Single(Registries("w1"));
 
-        PutSpec("w1", spec => spec with { Pool = null });
+        _cluster.EditNode("w1", node => node.Spec.Pool = null);
         await _cluster.ReconcilePoolsAsync();
         Assert.Null(_cluster.Node("w1").Spec.PoolRegistries);
     }
@@ -202,7 +200,7 @@ public sealed class NodePoolControllerTests
         _cluster.PutNode("cp1", target: 1, runs: 1);
         _cluster.PutNode("cp2", target: 1, runs: 1);
         await _cluster.ReconcileRevisionsAsync();
-        PutSpec("cp2", spec => spec with { PoolKubelet = """{"maxPods":50}""" });
+        _cluster.EditNode("cp2", node => node.Spec.PoolKubelet = """{"maxPods":50}""");
         await _cluster.ReconcileRevisionsAsync();
 
         var revision = _cluster.Revisions()[^1];
@@ -244,21 +242,11 @@ public sealed class NodePoolControllerTests
     }
 
     private void PutCluster(string servers) =>
-        _cluster.Kubernetes.Put(
-            ResourceTypes.ControlPlanes,
-            _cluster.ControlPlane with
-            {
-                Spec = TestSpecs.Spec() with
-                {
-                    Kubelet = new KubeletSpec { Source = new KubeletSourceSpec { Type = KubeletSourceSpec.ImageType } },
-                },
-                Status = new ControlPlaneStatus
-                {
-                    Version = servers,
-                    Conditions = [Waves.SpecValid(_cluster.ControlPlane.Metadata.Generation)],
-                },
-            }
-        );
+        _cluster.EditControlPlane(cluster =>
+        {
+            cluster.Spec.Kubelet = new KubeletSpec { Source = new KubeletSourceSpec { Type = KubeletSourceSpec.ImageType } };
+            cluster.Status = new ControlPlaneStatus { Version = servers, Conditions = [Waves.SpecValid(cluster.Metadata.Generation)] };
+        });
 
     private void PutReady(string name, string ready)
     {
@@ -266,9 +254,6 @@ public sealed class NodePoolControllerTests
         node.Status = new() { Conditions = [new() { Type = "Ready", Status = ready }] };
         _cluster.Kubernetes.Put(ResourceTypes.Nodes, node);
     }
-
-    private void PutSpec(string name, Func<ControlPlaneNodeSpec, ControlPlaneNodeSpec> change) =>
-        _cluster.Kubernetes.Put(ResourceTypes.ControlPlaneNodes, _cluster.Node(name) with { Spec = change(_cluster.Node(name).Spec) });
 
     private IReadOnlyList<RegistrySpec> Registries(string name) =>
         new NodeImageRegistries([], _cluster.Node(name).Spec.PoolRegistries).Merge();
@@ -290,20 +275,10 @@ public sealed class NodePoolControllerTests
 
     private void PutNode(string name, string? pool, string? kubelet = null)
     {
-        _cluster.Kubernetes.Put(
-            ResourceTypes.ControlPlaneNodes,
-            new ControlPlaneNode
-            {
-                Metadata = new ObjectMeta { Name = name },
-                Spec = new ControlPlaneNodeSpec
-                {
-                    Role = NodeRoles.Worker,
-                    Pool = pool,
-                    PoolKubelet = kubelet,
-                },
-                Status = new ControlPlaneNodeStatus { Phase = AgentPhases.Ready },
-            }
-        );
+        var node = Waves.Worker(name, pool);
+        node.Spec.PoolKubelet = kubelet;
+        node.Status!.LastHeartbeat = null;
+        _cluster.Kubernetes.Put(ResourceTypes.ControlPlaneNodes, node);
         _cluster.Kubernetes.Put(
             ResourceTypes.Nodes,
             new KubeNode
@@ -320,17 +295,13 @@ public sealed class NodePoolControllerTests
 
     /// <summary>Reports, as the node's agent would, that it has applied its pool's kubelet settings or has rolled them back.</summary>
     private void Report(string name, string? failure = null) =>
-        _cluster.Kubernetes.Put(
-            ResourceTypes.ControlPlaneNodes,
-            _cluster.Node(name) with
-            {
-                Status = failure is null
-                    ? new ControlPlaneNodeStatus { Phase = AgentPhases.Ready, PoolKubeletId = PoolKubelet.IdOf(Given(name)) }
-                    : new ControlPlaneNodeStatus { Phase = AgentPhases.Failed, FailureReason = failure },
-            }
+        _cluster.EditNode(name, node =>
+            node.Status = failure is null
+                ? new ControlPlaneNodeStatus { Phase = AgentPhases.Ready, PoolKubeletId = PoolKubelet.IdOf(Given(name)) }
+                : new ControlPlaneNodeStatus { Phase = AgentPhases.Failed, FailureReason = failure }
         );
 
-    private Condition Condition() => _cluster.ControlPlane.Status!.Conditions.Single(one => one.Type == "NodePoolsApplied");
+    private Condition Condition() => _cluster.Condition("NodePoolsApplied");
 
     private string? Given(string name) => _cluster.Node(name).Spec.PoolKubelet;
 

@@ -27,19 +27,13 @@ public sealed class PoolLabelsAndTaintsTests
     [Fact]
     public void On_NewNode_AddsToWhatOthersHaveSet()
     {
-        var since = DateTimeOffset.UnixEpoch;
-        var patch = Pool.On(
-            Node(
-                "theirs=1",
-                new Taint
-                {
-                    Key = "theirs",
-                    Effect = "NoExecute",
-                    TimeAdded = since,
-                }
-            ),
-            new ControlPlaneNodeSpec()
-        )!;
+        var theirs = new Taint
+        {
+            Key = "theirs",
+            Effect = "NoExecute",
+            TimeAdded = DateTimeOffset.UnixEpoch,
+        };
+        var patch = Pool.On(Node("theirs=1", theirs), new ControlPlaneNodeSpec())!;
 
         Assert.Equal("""{"site":"berlin"}""", patch["metadata"]!["labels"]!.ToJsonString());
         Assert.Equal(
@@ -49,55 +43,18 @@ public sealed class PoolLabelsAndTaintsTests
     }
 
     [Fact]
-    public void On_NodeThatHasThem_IsNoChange() =>
-        Assert.Null(
-            Pool.On(
-                Node(
-                    "site=berlin",
-                    new Taint
-                    {
-                        Key = "gpu",
-                        Value = "true",
-                        Effect = "NoSchedule",
-                    }
-                ),
-                Noted
-            )
-        );
+    public void On_NodeThatHasThem_IsNoChange() => Assert.Null(Pool.On(Node("site=berlin", Gpu("true")), Noted));
 
     [Theory]
     [InlineData("hamburg", "true")]
     [InlineData("berlin", "false")]
-    public void On_ChangedByOthers_IsSetBack(string site, string gpu) =>
-        Assert.NotNull(
-            Pool.On(
-                Node(
-                    $"site={site}",
-                    new Taint
-                    {
-                        Key = "gpu",
-                        Value = gpu,
-                        Effect = "NoSchedule",
-                    }
-                ),
-                Noted
-            )
-        );
+    public void On_ChangedByOthers_IsSetBack(string site, string gpu) => Assert.NotNull(Pool.On(Node($"site={site}", Gpu(gpu)), Noted));
 
     [Fact]
     public void On_NodeThatLeftItsPool_LosesThoseAndNoOthers()
     {
         var patch = PoolLabelsAndTaints.None.On(
-            Node(
-                "site=berlin",
-                new Taint { Key = "theirs", Effect = "NoSchedule" },
-                new Taint
-                {
-                    Key = "gpu",
-                    Value = "true",
-                    Effect = "NoSchedule",
-                }
-            ),
+            Node("site=berlin", new Taint { Key = "theirs", Effect = "NoSchedule" }, Gpu("true")),
             Noted
         )!;
 
@@ -117,6 +74,14 @@ public sealed class PoolLabelsAndTaintsTests
         Assert.Null(PoolLabelsAndTaints.None.Before(Noted));
         Assert.Equal("""{"spec":{"poolLabels":null,"poolTaints":null}}""", PoolLabelsAndTaints.None.After(Noted)!.ToJsonString());
     }
+
+    private static Taint Gpu(string value) =>
+        new()
+        {
+            Key = "gpu",
+            Value = value,
+            Effect = "NoSchedule",
+        };
 
     private static KubeNode Node(string label, params Taint[] taints) =>
         new()

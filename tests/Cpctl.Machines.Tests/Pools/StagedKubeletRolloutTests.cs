@@ -53,12 +53,5 @@ public sealed class StagedKubeletRolloutTests
             metadata.Annotations = new Dictionary<string, string> { [StagedKubelet.Annotation] = name };
     }
 
-    private string Next(string running)
-    {
-        KubeNode[] kubeNodes = [Waves.Node("w1", running), Waves.Node("w2", running)];
-        var view = PoolRollouts.Of(PoolRollouts.Unpooled, _cluster, _nodes, kubeNodes, new Dictionary<string, Secret>(), Waves.Now);
-        var workers = WorkerSettingsRollout.Of(_cluster, [], [], [], Waves.Now);
-        var changes = NodeChangePlanner.Next(_cluster, [view], workers, _nodes, kubeNodes, Waves.Now);
-        return string.Join(", ", changes.Select(change => $"{change.GetType().Name} {change.Node.Metadata.Name}"));
-    }
+    private string Next(string running) => UnpooledChanges.Next(_cluster, _nodes, running);
 }
