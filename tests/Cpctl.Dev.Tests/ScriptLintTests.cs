@@ -25,24 +25,17 @@ public sealed class ScriptLintTests
 
     [Fact]
     [Trait("Category", "Long")]
-    public async Task PageCode_PassesTheTypeCheckerTheLinterAndTheFormatter()
-    {
-        var result = await new Command(DevPaths.Tool("binaries/page.sh"), "check").RunAsync(TestContext.Current.CancellationToken);
-
-        Assert.True(result.ExitCode == 0, result.Output + result.Error);
-    }
+    public Task PageCode_PassesTheTypeCheckerTheLinterAndTheFormatter() =>
+        AssertPassesAsync(new Command(DevPaths.Tool("binaries/page.sh"), "check"));
 
     [Fact]
     [Trait("Category", "Long")]
     public async Task Workflows_PassActionlint()
     {
-        var cancellationToken = TestContext.Current.CancellationToken;
-        var folder = await FetchedRelease.FolderAsync("actionlint", "v1.7.12", Progress.Silent, cancellationToken);
+        var folder = await FetchedRelease.FolderAsync("actionlint", "v1.7.12", Progress.Silent, TestContext.Current.CancellationToken);
         var workflows = Directory.GetFiles(Path.Combine(DevPaths.Repository, ".github", "workflows"));
 
-        var result = await new Command(Path.Combine(folder, "actionlint"), workflows).RunAsync(cancellationToken);
-
-        Assert.True(result.ExitCode == 0, result.Output + result.Error);
+        await AssertPassesAsync(new Command(Path.Combine(folder, "actionlint"), workflows));
     }
 
     [Fact]
@@ -52,8 +45,12 @@ public sealed class ScriptLintTests
             .EnumerateFiles(DevPaths.Tool(""), "*.sh", SearchOption.AllDirectories)
             .Where(script => !Unchecked.Contains(Path.GetFileName(script)));
 
-        var result = await new Command("shellcheck", [.. scripts]).RunAsync(TestContext.Current.CancellationToken);
+        await AssertPassesAsync(new Command("shellcheck", [.. scripts]));
+    }
 
+    private static async Task AssertPassesAsync(Command linter)
+    {
+        var result = await linter.RunAsync(TestContext.Current.CancellationToken);
         Assert.True(result.ExitCode == 0, result.Output + result.Error);
     }
 }
