@@ -1,6 +1,5 @@
 using Cpctl.Api.Contract;
 using Cpctl.Cli.Services;
-using Cpctl.Cli.Terminal;
 using Cpctl.Cli.Tests.Documentation;
 using Cpctl.Cli.Tests.Fuzz;
 using Cpctl.NodeLocal;
@@ -18,9 +17,7 @@ public sealed class ClusterChoiceTests : IDisposable
 
     public void Dispose() => _node.Dispose();
 
-    private static CliConsole Silent => new(TextReader.Null, TextWriter.Null, TextWriter.Null, false, false, false);
-
-    private CliServices Services => new(Silent, TimeProvider.System, _host, _node.Paths);
+    private CliServices Services => new(TestConsole.Silent, TimeProvider.System, _host, _node.Paths);
 
     [Theory]
     [InlineData("option variable admin home", null, "option.invalid", false)]
@@ -66,17 +63,12 @@ public sealed class ClusterChoiceTests : IDisposable
     [InlineData("reset --yes", 0, false)]
     public async Task Command_WithOnlyAHomeFile_UsesItUnlessItActsOnThisMachine(string line, int exitCode, bool isAsked)
     {
-        var requests = 0;
-        await using var api = new DamagedApi(_ =>
-        {
-            Interlocked.Increment(ref requests);
-            return (200, """{"metadata": {}, "items": []}"""u8.ToArray());
-        });
+        await using var api = new DamagedApi(_ => (200, """{"metadata": {}, "items": []}"""u8.ToArray()));
         Provide("home", api.Address);
 
         var run = await CommandRun.OfAsync(_node, _host, line.Split(' '));
 
-        Assert.Equal((exitCode, isAsked), (run.ExitCode, requests > 0));
+        Assert.Equal((exitCode, isAsked), (run.ExitCode, !api.Requests.IsEmpty));
     }
 
     [Theory]
@@ -91,7 +83,7 @@ public sealed class ClusterChoiceTests : IDisposable
     [InlineData("reset --help", null)]
     public async Task Write_NamesItsClusterFirstAndOnce_AndAReadDoesNot(string line, string? expected)
     {
-        await using var api = new DamagedApi(_ => (404, """{"kind": "Status", "reason": "NotFound", "code": 404}"""u8.ToArray()));
+        await using var api = new DamagedApi(_ => DamagedApi.NotFound);
         Provide("variable", api.Address);
         new NodeIdentity("cp1", "10.0.0.1", NodeRole.ControlPlane, Guid.Empty, "own.invalid:6443").Save(_node.Paths);
 

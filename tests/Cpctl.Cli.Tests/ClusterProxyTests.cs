@@ -1,5 +1,4 @@
 using Cpctl.Cli.Services;
-using Cpctl.Cli.Terminal;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Tests;
 using Cpctl.NodeLocal.Tests.Host;
@@ -34,7 +33,7 @@ public sealed class ClusterProxyTests : IDisposable
             return TestServer.Response(200, """{"metadata": {}, "items": []}""", "Content-Type: application/json\r\n");
         });
         _host.Variables["HTTP_PROXY"] = proxy.Host;
-        var file = TemporaryNode.Write(Path.Combine(_node.Paths.Root, "config"), Kubeconfig);
+        var file = TemporaryNode.Write(_node.Paths.At("config"), Kubeconfig);
 
         var run = await CommandRun.OfAsync(_node, _host, "token", "list", "--kubeconfig", file);
 
@@ -50,9 +49,8 @@ public sealed class ClusterProxyTests : IDisposable
     {
         _host.Variables["HTTP_PROXY"] = "proxy.invalid";
         new NodeIdentity("cp1", "10.0.0.1", NodeRole.ControlPlane, Guid.Empty, ownEndpoint).Save(_node.Paths);
-        var file = TemporaryNode.Write(isAdminConf ? _node.Paths.AdminKubeconfig : Path.Combine(_node.Paths.Root, "config"), Kubeconfig);
-        var console = new CliConsole(TextReader.Null, TextWriter.Null, TextWriter.Null, false, false, false);
-        var services = new CliServices(console, TimeProvider.System, _host, _node.Paths);
+        var file = TemporaryNode.Write(isAdminConf ? _node.Paths.AdminKubeconfig : _node.Paths.At("config"), Kubeconfig);
+        var services = new CliServices(TestConsole.Silent, TimeProvider.System, _host, _node.Paths);
         var cluster = new ClusterTarget(file);
 
         var proxies = ClusterConnection.ProxiesFor(services, cluster, ClusterConnection.AccessOf(services, cluster));

@@ -81,8 +81,7 @@ public sealed class CommandLineTests : IDisposable
     public async Task Run_BadUsage_NamesItAndTheHelpAndExitsWith2(string line, string named, string help)
     {
         var run = await RunAsync(line);
-        Assert.Equal(2, run.ExitCode);
-        Assert.Contains(named, run.Error, StringComparison.Ordinal);
+        run.AssertError(2, named);
         Assert.EndsWith($"See: {help}\n", run.Error, StringComparison.Ordinal);
         Assert.Equal("", run.Output);
     }
@@ -94,8 +93,7 @@ public sealed class CommandLineTests : IDisposable
     public async Task Run_NoLocationAndNoCluster_AsksForALocation(string line)
     {
         var run = await RunAsync(line);
-        Assert.Equal(2, run.ExitCode);
-        Assert.Contains("no backup was named", run.Error, StringComparison.Ordinal);
+        run.AssertError(2, "no backup was named");
     }
 
     [Theory]
@@ -148,12 +146,11 @@ public sealed class CommandLineTests : IDisposable
     public async Task Bootstrap_ConfigWithProblems_NamesAllAndExitsWith2()
     {
         var file = TemporaryNode.Write(
-            Path.Combine(_node.Paths.Root, "bad.yaml"),
+            _node.Paths.At("bad.yaml"),
             "apiVersion: cpctl.dev/v1beta1\nkind: ControlPlane\nspec: {version: newest, colour: blue}\n"
         );
         var run = await CommandRun.OfAsync(_node, _host, "bootstrap", "--config", file);
-        Assert.Equal(2, run.ExitCode);
-        Assert.All(["spec.version", "spec.colour", "bad.yaml:3"], part => Assert.Contains(part, run.Error, StringComparison.Ordinal));
+        run.AssertError(2, "spec.version", "spec.colour", "bad.yaml:3");
     }
 
     [Theory]
@@ -163,8 +160,7 @@ public sealed class CommandLineTests : IDisposable
     public async Task Run_MissingConfig_NamesItAndExitsWith2(string line)
     {
         var run = await RunAsync(line);
-        Assert.Equal(2, run.ExitCode);
-        Assert.Contains("/nonexistent.yaml", run.Error, StringComparison.Ordinal);
+        run.AssertError(2, "/nonexistent.yaml");
     }
 
     [Fact]
@@ -173,8 +169,7 @@ public sealed class CommandLineTests : IDisposable
         _host.IsRoot = false;
         _host.Programs.Clear();
         var run = await RunAsync("bootstrap --config " + GoodConfig());
-        Assert.Equal(1, run.ExitCode);
-        Assert.All(["root", "containerd", "kubelet", "nft"], part => Assert.Contains(part, run.Error, StringComparison.Ordinal));
+        run.AssertError(1, "root", "containerd", "kubelet", "nft");
         Assert.Empty(WrittenFiles());
     }
 
@@ -183,8 +178,7 @@ public sealed class CommandLineTests : IDisposable
     {
         new NodeIdentity("other", "10.0.0.9", NodeRole.ControlPlane, Guid.NewGuid(), "10.0.0.9:6443").Save(_node.Paths);
         var run = await RunAsync("bootstrap --config " + GoodConfig());
-        Assert.Equal(3, run.ExitCode);
-        Assert.Contains("is already node other", run.Error, StringComparison.Ordinal);
+        run.AssertError(3, "is already node other");
     }
 
     [Fact]
@@ -192,8 +186,7 @@ public sealed class CommandLineTests : IDisposable
     {
         using var other = FileLock.TryAcquire(_node.Paths.BootstrapLock);
         var run = await RunAsync("bootstrap --config " + GoodConfig());
-        Assert.Equal(3, run.ExitCode);
-        Assert.Contains("another cpctl command is running", run.Error, StringComparison.Ordinal);
+        run.AssertError(3, "another cpctl command is running");
     }
 
     [Theory]
@@ -205,18 +198,14 @@ public sealed class CommandLineTests : IDisposable
         foreach (var socket in new[] { "/run/containerd/containerd.sock", "/run/crio/crio.sock" })
             TemporaryNode.Write(_node.Paths.At(socket));
         var run = await RunAsync(line);
-        Assert.Equal(2, run.ExitCode);
-        Assert.All(["containerd.sock and /run/crio/crio.sock", "--cri-socket"], part =>
-            Assert.Contains(part, run.Error, StringComparison.Ordinal)
-        );
+        run.AssertError(2, "containerd.sock and /run/crio/crio.sock", "--cri-socket");
     }
 
     [Fact]
     public async Task Join_MalformedArguments_NamesAllAndExitsWith2()
     {
         var run = await RunAsync("join nowhere:port --token x --ca-cert-hash y");
-        Assert.Equal(2, run.ExitCode);
-        Assert.All(["nowhere:port", "--token", "--ca-cert-hash"], part => Assert.Contains(part, run.Error, StringComparison.Ordinal));
+        run.AssertError(2, "nowhere:port", "--token", "--ca-cert-hash");
     }
 
     [Fact]
@@ -231,10 +220,10 @@ public sealed class CommandLineTests : IDisposable
     [Fact]
     public async Task Status_NothingAnswers_ExitsWith2WithoutKubeconfigAnd4WithOne()
     {
-        var absent = Path.Combine(_node.Paths.Root, "absent.conf");
+        var absent = _node.Paths.At("absent.conf");
         Assert.Equal(2, (await RunAsync($"status --kubeconfig {absent}")).ExitCode);
         var kubeconfig = TemporaryNode.Write(
-            Path.Combine(_node.Paths.Root, "dead.conf"),
+            _node.Paths.At("dead.conf"),
             """
             apiVersion: v1
             kind: Config
@@ -245,16 +234,14 @@ public sealed class CommandLineTests : IDisposable
             """
         );
         var run = await RunAsync($"status --kubeconfig {kubeconfig}");
-        Assert.Equal(4, run.ExitCode);
-        Assert.Contains("neither the API nor this node's agent", run.Error, StringComparison.Ordinal);
+        run.AssertError(4, "neither the API nor this node's agent");
     }
 
     [Fact]
     public async Task Reset_CleanMachine_HasNothingToDo()
     {
         var run = await RunAsync("reset --yes");
-        Assert.Equal(0, run.ExitCode);
-        Assert.Contains("Nothing to do", run.Output, StringComparison.Ordinal);
+        run.AssertOutput(0, "Nothing to do");
         Assert.Empty(WrittenFiles());
     }
 
@@ -263,8 +250,7 @@ public sealed class CommandLineTests : IDisposable
     {
         TemporaryNode.Write(_node.Paths.KubeletConfigFile);
         var run = await RunAsync("reset");
-        Assert.Equal(2, run.ExitCode);
-        Assert.Contains("--yes", run.Error, StringComparison.Ordinal);
+        run.AssertError(2, "--yes");
     }
 
     [Fact]
@@ -272,14 +258,13 @@ public sealed class CommandLineTests : IDisposable
     {
         TemporaryNode.Write(_node.Paths.KubeletConfigFile);
         var run = await RunAsync("reset --dry-run");
-        Assert.Equal(0, run.ExitCode);
-        Assert.Contains("would", run.Output, StringComparison.Ordinal);
+        run.AssertOutput(0, "would");
         Assert.True(File.Exists(_node.Paths.KubeletConfigFile));
     }
 
     private string GoodConfig() =>
         TemporaryNode.Write(
-            Path.Combine(_node.Paths.Root, "cluster.yaml"),
+            _node.Paths.At("cluster.yaml"),
             "apiVersion: cpctl.dev/v1beta1\nkind: ControlPlane\nmetadata: {name: cluster}\nspec: {version: v1.20.2, images: {cpctl: local/cpctl:1}}\n"
         );
 

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Text;
 using Cpctl.Cli.Options;
 using Cpctl.Cli.Services;
@@ -7,7 +6,6 @@ using Cpctl.Cli.Tests.Fuzz;
 using Cpctl.Cli.Tests.Release;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Tests;
-using Cpctl.NodeLocal.Tests.Host;
 using Cpctl.Pki.Joining;
 using Cpctl.Pki.Tests.Users;
 
@@ -59,43 +57,38 @@ public sealed class DryRunTests : IDisposable
     public async Task WriteToTheApi_IsSentAsADryRun(string line, string written, string printed)
     {
         using var signer = new SigningCluster();
-        var requests = new ConcurrentQueue<string>();
         await using var api = new DamagedApi(request =>
         {
-            requests.Enqueue(request);
             var answer = request.EndsWith("/cluster-info", StringComparison.Ordinal)
                 ? ClusterInfo.Of("c", "api.invalid:6443", signer.AuthorityPem, Guid.Empty).ToJsonString()
                 : """{"metadata": {"name": "x"}, "spec": {"controlPlaneEndpoint": "api.invalid:6443"}}""";
             return (200, Encoding.UTF8.GetBytes(answer));
         });
-        var kubeconfig = Kubeconfig(_node.Paths.At("config"), api);
+        var kubeconfig = api.WriteKubeconfig(_node.Paths.At("config"));
 
-        var run = await CommandRun.OfAsync(_node, new FakeHost(), [.. line.Split(' '), "--dry-run", "--kubeconfig", kubeconfig]);
+        var run = await CommandRun.OfAsync(_node, [.. line.Split(' '), "--dry-run", "--kubeconfig", kubeconfig]);
 
         Assert.True(run.ExitCode == 0, run.Error);
         Assert.StartsWith(printed, run.Output, StringComparison.Ordinal);
-        Assert.EndsWith($"{written}?dryRun=All", requests.Last(), StringComparison.Ordinal);
+        Assert.EndsWith($"{written}?dryRun=All", api.Requests.Last(), StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task UpgradeRehearse_ChecksTheVersion_AndWritesNoStatus()
     {
-        var requests = new ConcurrentQueue<string>();
-        await using var api = new DamagedApi(request =>
-        {
-            requests.Enqueue(request);
-            return (200, """{"metadata": {"name": "cluster"}, "spec": {"version": "v1.33.4"}}"""u8.ToArray());
-        });
+        await using var api = new DamagedApi(_ =>
+            (200, """{"metadata": {"name": "cluster"}, "spec": {"version": "v1.33.4"}}"""u8.ToArray())
+        );
         new NodeIdentity("cp1", "10.0.0.1", NodeRole.ControlPlane, Guid.Empty, "own.invalid:6443").Save(_node.Paths);
-        Kubeconfig(_node.Paths.AdminKubeconfig, api);
+        api.WriteKubeconfig(_node.Paths.AdminKubeconfig);
 
-        var run = await CommandRun.OfAsync(_node, new FakeHost(), "upgrade", "rehearse", "--version", "v1.34.3", "--dry-run");
-        var skip = await CommandRun.OfAsync(_node, new FakeHost(), "upgrade", "rehearse", "--version", "v1.35.0", "--dry-run");
+        var run = await CommandRun.OfAsync(_node, "upgrade", "rehearse", "--version", "v1.34.3", "--dry-run");
+        var skip = await CommandRun.OfAsync(_node, "upgrade", "rehearse", "--version", "v1.35.0", "--dry-run");
 
         Assert.True(run.ExitCode == 0, run.Error);
         Assert.StartsWith("would rehearse v1.34.3 on cp1", run.Output, StringComparison.Ordinal);
         Assert.Equal(3, skip.ExitCode);
-        Assert.DoesNotContain(requests, request => request.Contains("/status", StringComparison.Ordinal));
+        Assert.DoesNotContain(api.Requests, request => request.Contains("/status", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -104,10 +97,9 @@ public sealed class DryRunTests : IDisposable
         using var release = new ReleaseFixture("c658cfcd");
         new NodeIdentity("cp1", "10.0.0.1", NodeRole.ControlPlane, Guid.Empty, "own.invalid:6443").Save(_node.Paths);
 
-        var run = await CommandRun.OfAsync(_node, new FakeHost(), "backup", "verify", release.Bundle, "--drill", "--dry-run");
+        var run = await CommandRun.OfAsync(_node, "backup", "verify", release.Bundle, "--drill", "--dry-run");
 
-        Assert.True(run.ExitCode == 0, run.Error);
-        Assert.Contains($"would restore {release.Bundle} on cp1", run.Output, StringComparison.Ordinal);
+        run.AssertOutput(0, $"would restore {release.Bundle} on cp1");
         Assert.False(Directory.Exists(_node.Paths.DrillDirectory));
     }
 
@@ -116,7 +108,7 @@ public sealed class DryRunTests : IDisposable
     {
         var file = _node.Paths.At("recovery.key");
 
-        var run = await CommandRun.OfAsync(_node, new FakeHost(), "backup", "keygen", "-o", file, "--dry-run");
+        var run = await CommandRun.OfAsync(_node, "backup", "keygen", "-o", file, "--dry-run");
 
         Assert.Equal(new CommandRun(0, "", $"A new key would be written to {file}.\n"), run);
         Assert.False(File.Exists(file));
@@ -135,14 +127,4 @@ public sealed class DryRunTests : IDisposable
         await folder.RunAsync("sign ~/index.json --key ~/key --password-file ~/password --dry-run");
         Assert.False(File.Exists(folder["index.json.minisig"]));
     }
-
-    private static string Kubeconfig(string file, DamagedApi api) =>
-        TemporaryNode.Write(
-            file,
-            $$"""
-            current-context: x
-            contexts: [{name: x, context: {cluster: c} }]
-            clusters: [{name: c, cluster: {server: "{{api.Address}}"} }]
-            """
-        );
 }

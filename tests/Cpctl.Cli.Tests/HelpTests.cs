@@ -1,7 +1,6 @@
 using Cpctl.Cli.Help;
 using Cpctl.Cli.Services;
 using Cpctl.NodeLocal.Tests;
-using Cpctl.NodeLocal.Tests.Host;
 
 namespace Cpctl.Cli.Tests;
 
@@ -26,7 +25,7 @@ public sealed class HelpTests : IDisposable
     [Fact]
     public async Task Help_OfTheProgram_BeginsWithTheEverydayCommands()
     {
-        var help = (await CommandRun.OfAsync(_node, new FakeHost(), "--help")).Output;
+        var help = (await CommandRun.OfAsync(_node, "--help")).Output;
 
         Assert.StartsWith("Everyday commands:\n  status      Show the state", help.Split("\n\n")[1], StringComparison.Ordinal);
         Assert.Contains("\nRecovery:\n  recover ", help, StringComparison.Ordinal);
@@ -35,7 +34,7 @@ public sealed class HelpTests : IDisposable
     [Fact]
     public async Task Help_OfASubcommand_LeavesOutTheArgumentsOfItsParent()
     {
-        var help = (await CommandRun.OfAsync(_node, new FakeHost(), "restore", "objects", "--help")).Output;
+        var help = (await CommandRun.OfAsync(_node, "restore", "objects", "--help")).Output;
 
         Assert.Contains(" restore objects ", help.Split("Usage:\n")[1].Split('\n')[0], StringComparison.Ordinal);
         Assert.DoesNotContain("<file>", help, StringComparison.Ordinal);

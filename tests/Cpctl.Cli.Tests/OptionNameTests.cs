@@ -2,7 +2,6 @@ using Cpctl.Cli.Options;
 using Cpctl.Cli.Services;
 using Cpctl.Cli.Tests.Documentation;
 using Cpctl.NodeLocal.Tests;
-using Cpctl.NodeLocal.Tests.Host;
 
 namespace Cpctl.Cli.Tests;
 
@@ -79,5 +78,5 @@ public sealed class OptionNameTests : IDisposable
         Assert.Equal(sent, string.Join(' ', parsed.Tokens.Select(token => FormerOptionNames.ForNode(parsed, token))));
     }
 
-    private Task<CommandRun> RunAsync(string[] arguments) => CommandRun.OfAsync(_node, new FakeHost(), arguments);
+    private Task<CommandRun> RunAsync(string[] arguments) => CommandRun.OfAsync(_node, arguments);
 }

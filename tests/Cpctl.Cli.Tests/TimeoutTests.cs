@@ -4,7 +4,6 @@ using System.Net.Sockets;
 using Cpctl.Api.Contract;
 using Cpctl.Cli.Progress;
 using Cpctl.Cli.Services;
-using Cpctl.Cli.Terminal;
 using Cpctl.Etcd.Client;
 using Cpctl.KubeClient;
 using Cpctl.KubeClient.Access;
@@ -107,18 +106,14 @@ public sealed class TimeoutTests : IDisposable
 
     private static void AssertExpected(CommandRun run, string what, string why)
     {
-        Assert.Contains(what, run.Error, StringComparison.Ordinal);
-        Assert.Contains(why, run.Error, StringComparison.Ordinal);
-        Assert.Contains("run the same command again: it continues", run.Error, StringComparison.Ordinal);
+        run.AssertError((int)ExitCode.Failed, what, why, "run the same command again: it continues");
         Assert.DoesNotContain("Exception", run.Error, StringComparison.Ordinal);
-        Assert.Equal((int)ExitCode.Failed, run.ExitCode);
     }
 
     private async Task<CommandRun> RunAsync(Func<CliServices, CancellationToken, Task> work, CancellationToken cancellationToken)
     {
         await using var error = new StringWriter();
-        var console = new CliConsole(TextReader.Null, TextWriter.Null, error, false, false, false);
-        var services = new CliServices(console, TimeProvider.System, new FakeHost(), _node.Paths);
+        var services = new CliServices(TestConsole.Of(TextWriter.Null, error), TimeProvider.System, new FakeHost(), _node.Paths);
         var command = new Command("slow");
         command.SetAction((_, token) => work(services, token));
         return new CommandRun(await CommandLineRunner.RunAsync(command.Parse([]), services, cancellationToken), "", error.ToString());

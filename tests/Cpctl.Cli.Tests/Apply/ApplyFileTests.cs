@@ -2,7 +2,6 @@ using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.NodeLocal.Tests;
-using Cpctl.NodeLocal.Tests.Host;
 using Cpctl.Workstation.Files;
 
 namespace Cpctl.Cli.Tests.Apply;
@@ -15,7 +14,7 @@ public sealed class ApplyFileTests : IDisposable
 
     private readonly TemporaryNode _node = new();
 
-    private string Config => Path.Combine(_node.Paths.Root, "cluster.yaml");
+    private string Config => _node.Paths.At("cluster.yaml");
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -59,11 +58,7 @@ public sealed class ApplyFileTests : IDisposable
     public async Task Read_Manifests_BecomeSetsAndConfigMapsOfAFileThatOtherCommandsAccept()
     {
         await WriteAsync($"manifests: [net.yaml], hosts: [{One}]");
-        await File.WriteAllTextAsync(
-            Path.Combine(_node.Paths.Root, "net.yaml"),
-            "{apiVersion: v1, kind: Namespace, metadata: {name: net}}",
-            Cancel
-        );
+        TemporaryNode.Write(_node.Paths.At("net.yaml"), "{apiVersion: v1, kind: Namespace, metadata: {name: net}}");
 
         var file = await ClusterFile.ReadAsync(Config, Cancel);
         var objects = KubectlManifestFile.Read(await file.ReadObjectsAsync(Cancel), "objects");
@@ -73,7 +68,7 @@ public sealed class ApplyFileTests : IDisposable
             (string?)Assert.Single(objects.ConfigMaps)["metadata"]!["name"],
             (string?)objects.Cluster!["manifests"]![0]!["configMap"]
         );
-        Assert.Equal(0, (await CommandRun.OfAsync(_node, new FakeHost(), "config", "validate", Config)).ExitCode);
+        Assert.Equal(0, (await CommandRun.OfAsync(_node, "config", "validate", Config)).ExitCode);
     }
 
     [Theory]
@@ -83,10 +78,9 @@ public sealed class ApplyFileTests : IDisposable
     [InlineData("recover", "needs a file or a subcommand")]
     public async Task Command_OptionsThatWouldBeMisread_AreRefused(string line, string error)
     {
-        var run = await CommandRun.OfAsync(_node, new FakeHost(), line.Split(' '));
+        var run = await CommandRun.OfAsync(_node, line.Split(' '));
 
-        Assert.Equal(2, run.ExitCode);
-        Assert.Contains(error, run.Error, StringComparison.Ordinal);
+        run.AssertError(2, error);
     }
 
     private Task WriteAsync(string hosts) =>

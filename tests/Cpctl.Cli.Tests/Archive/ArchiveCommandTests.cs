@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Cpctl.NodeLocal.Tests;
-using Cpctl.NodeLocal.Tests.Host;
 
 namespace Cpctl.Cli.Tests.Archive;
 
@@ -65,5 +64,5 @@ public sealed class ArchiveCommandTests : IDisposable
     private int Left() =>
         Directory.GetDirectories(_node.Paths.ArchiveDirectory).Length + Directory.GetDirectories(_node.Paths.EtcdArchiveDirectory).Length;
 
-    private Task<CommandRun> RunAsync(params string[] arguments) => CommandRun.OfAsync(_node, new FakeHost(), ["archive", .. arguments]);
+    private Task<CommandRun> RunAsync(params string[] arguments) => CommandRun.OfAsync(_node, ["archive", .. arguments]);
 }

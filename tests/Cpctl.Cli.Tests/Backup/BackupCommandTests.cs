@@ -2,7 +2,6 @@ using Cpctl.Agent.LostObjects;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Tests;
-using Cpctl.NodeLocal.Tests.Host;
 using Cpctl.Recovery.Age;
 using Microsoft.Extensions.Time.Testing;
 
@@ -42,8 +41,7 @@ public sealed class BackupCommandTests : IDisposable
     {
         var run = await RunAsync("create");
 
-        Assert.Equal(3, run.ExitCode);
-        Assert.Contains("cpctl backup keygen", run.Error, StringComparison.Ordinal);
+        run.AssertError(3, "cpctl backup keygen");
     }
 
     /// <summary>The node has no etcd, so the command ends with 2 once it has recipients.</summary>
@@ -63,8 +61,7 @@ public sealed class BackupCommandTests : IDisposable
 
         var run = await RunAsync("create");
 
-        Assert.Equal(code, run.ExitCode);
-        Assert.Contains(said, run.Error, StringComparison.Ordinal);
+        run.AssertError(code, said);
     }
 
     [Fact]
@@ -73,8 +70,7 @@ public sealed class BackupCommandTests : IDisposable
         var recipient = AgeIdentity.Create().Recipient.ToString();
         var run = await RunAsync("create", "--recipient", recipient[..^1] + (recipient[^1] == 'q' ? 'p' : 'q'));
 
-        Assert.Equal(2, run.ExitCode);
-        Assert.Contains("not a valid recipient", run.Error, StringComparison.Ordinal);
+        run.AssertError(2, "not a valid recipient");
     }
 
     [Fact]
@@ -93,8 +89,7 @@ public sealed class BackupCommandTests : IDisposable
 
         var run = await RunAsync(command, file);
 
-        Assert.Equal(2, run.ExitCode);
-        Assert.Contains("--identity", run.Error, StringComparison.Ordinal);
+        run.AssertError(2, "--identity");
     }
 
     [Fact]
@@ -105,8 +100,7 @@ public sealed class BackupCommandTests : IDisposable
 
         var run = await RunAsync("verify", file, "--identity", KeyFile);
 
-        Assert.Equal(1, run.ExitCode);
-        Assert.Contains("ends too early", run.Error, StringComparison.Ordinal);
+        run.AssertError(1, "ends too early");
     }
 
     [Fact]
@@ -121,5 +115,5 @@ public sealed class BackupCommandTests : IDisposable
         Assert.DoesNotContain("1NOT", run.Error, StringComparison.Ordinal);
     }
 
-    private Task<CommandRun> RunAsync(params string[] arguments) => CommandRun.OfAsync(_node, new FakeHost(), ["backup", .. arguments]);
+    private Task<CommandRun> RunAsync(params string[] arguments) => CommandRun.OfAsync(_node, ["backup", .. arguments]);
 }

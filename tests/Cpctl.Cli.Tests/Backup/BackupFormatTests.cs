@@ -18,6 +18,8 @@ public sealed class BackupFormatTests : IDisposable
     private static readonly byte[] Snapshot = File.ReadAllBytes(CaseFiles.PathOf("databases/first-meta-torn.db"));
     private readonly TemporaryNode _node = new();
 
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
     public void Dispose() => _node.Dispose();
 
     [Theory]
@@ -62,9 +64,9 @@ public sealed class BackupFormatTests : IDisposable
     {
         var fifo = _node.Paths.At("fifo");
         using (var made = Process.Start("mkfifo", [fifo]))
-            await made.WaitForExitAsync(TestContext.Current.CancellationToken);
+            await made.WaitForExitAsync(Cancel);
         // Opening a pipe waits for the other end.
-        var writing = Task.Run(() => File.WriteAllBytes(fifo, Snapshot), TestContext.Current.CancellationToken);
+        var writing = Task.Run(() => File.WriteAllBytes(fifo, Snapshot), Cancel);
 
         var run = await InspectAsync(fifo);
 
@@ -83,15 +85,9 @@ public sealed class BackupFormatTests : IDisposable
         {
             OpenInput = () => new MemoryStream(Compress("gzip")),
         };
+        var services = new CliServices(console, TimeProvider.System, new FakeHost(), _node.Paths);
 
-        Assert.Equal(
-            code,
-            await CommandLineRunner.RunAsync(
-                ["backup", "inspect", "-"],
-                new CliServices(console, TimeProvider.System, new FakeHost(), _node.Paths),
-                TestContext.Current.CancellationToken
-            )
-        );
+        Assert.Equal(code, await CommandLineRunner.RunAsync(["backup", "inspect", "-"], services, Cancel));
 
         Assert.Contains(told, output.ToString(), StringComparison.Ordinal);
     }
@@ -99,16 +95,11 @@ public sealed class BackupFormatTests : IDisposable
     [Fact]
     public async Task Inspect_NoRoomForTheCopy_SaysHowMuchThereIs()
     {
-        var run = await CommandRun.OfAsync(
-            _node,
-            new FakeHost { Free = 5_000_000 },
-            "backup",
-            "inspect",
-            await WriteAsync("snapshot.gz", Compress("gzip"))
-        );
+        var file = await WriteAsync("snapshot.gz", Compress("gzip"));
 
-        Assert.Equal(1, run.ExitCode);
-        Assert.Contains("5 MB left", run.Error, StringComparison.Ordinal);
+        var run = await CommandRun.OfAsync(_node, new FakeHost { Free = 5_000_000 }, "backup", "inspect", file);
+
+        run.AssertError(1, "5 MB left");
     }
 
     private static byte[] Compress(string format)
@@ -129,9 +120,9 @@ public sealed class BackupFormatTests : IDisposable
     private async Task<string> WriteAsync(string name, byte[] content)
     {
         var file = _node.Paths.At(name);
-        await File.WriteAllBytesAsync(file, content, TestContext.Current.CancellationToken);
+        await File.WriteAllBytesAsync(file, content, Cancel);
         return file;
     }
 
-    private Task<CommandRun> InspectAsync(string file) => CommandRun.OfAsync(_node, new FakeHost(), "backup", "inspect", file);
+    private Task<CommandRun> InspectAsync(string file) => CommandRun.OfAsync(_node, "backup", "inspect", file);
 }

@@ -2,7 +2,6 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
 using Cpctl.NodeLocal.Tests;
-using Cpctl.NodeLocal.Tests.Host;
 
 namespace Cpctl.Cli.Tests.Backup;
 
@@ -34,8 +33,7 @@ public sealed class BackupStoreCommandTests : IDisposable
     public async Task List_NoSuchPlace_IsBadInput()
     {
         var run = await RunAsync("list", There);
-        Assert.Equal(2, run.ExitCode);
-        Assert.Contains(There, run.Error, StringComparison.Ordinal);
+        run.AssertError(2, There);
     }
 
     [Fact]
@@ -86,8 +84,7 @@ public sealed class BackupStoreCommandTests : IDisposable
     public async Task List_BucketWithoutAName_IsBadInput()
     {
         var run = await RunAsync("list", "s3://");
-        Assert.Equal(2, run.ExitCode);
-        Assert.Contains("does not name a bucket", run.Error, StringComparison.Ordinal);
+        run.AssertError(2, "does not name a bucket");
     }
 
     /// <summary>Adds a backup file made at the given hour, with its metadata record, and returns its name.</summary>
@@ -117,5 +114,5 @@ public sealed class BackupStoreCommandTests : IDisposable
         return name;
     }
 
-    private Task<CommandRun> RunAsync(params string[] arguments) => CommandRun.OfAsync(_node, new FakeHost(), ["backup", .. arguments]);
+    private Task<CommandRun> RunAsync(params string[] arguments) => CommandRun.OfAsync(_node, ["backup", .. arguments]);
 }

@@ -1,5 +1,4 @@
 using Cpctl.NodeLocal.Tests;
-using Cpctl.NodeLocal.Tests.Host;
 
 namespace Cpctl.Cli.Tests.Backup;
 
@@ -17,7 +16,7 @@ public sealed class InspectTests : IDisposable
     {
         var file = TemporaryNode.Write(_node.Paths.At("tmp/snapshot.db"), content);
 
-        var run = await CommandRun.OfAsync(_node, new FakeHost(), "backup", "inspect", file);
+        var run = await CommandRun.OfAsync(_node, "backup", "inspect", file);
 
         Assert.Equal((2, ""), (run.ExitCode, run.Output));
         Assert.Contains(file, run.Error, StringComparison.Ordinal);
@@ -26,19 +25,17 @@ public sealed class InspectTests : IDisposable
     [Fact]
     public async Task BackupInspect_NothingThere_IsBadInput()
     {
-        var run = await CommandRun.OfAsync(_node, new FakeHost(), "backup", "inspect", _node.Paths.At("tmp/none.db"));
+        var run = await CommandRun.OfAsync(_node, "backup", "inspect", _node.Paths.At("tmp/none.db"));
 
-        Assert.Equal(2, run.ExitCode);
-        Assert.Contains("No such file", run.Error, StringComparison.Ordinal);
+        run.AssertError(2, "No such file");
     }
 
     [Fact]
     public async Task EtcdInspect_NoDataDirectory_IsBadInput()
     {
-        var run = await CommandRun.OfAsync(_node, new FakeHost(), "etcd", "inspect", _node.Paths.Root);
+        var run = await CommandRun.OfAsync(_node, "etcd", "inspect", _node.Paths.Root);
 
-        Assert.Equal(2, run.ExitCode);
-        Assert.Contains("not an etcd data directory", run.Error, StringComparison.Ordinal);
+        run.AssertError(2, "not an etcd data directory");
     }
 
     [Fact]
@@ -46,9 +43,8 @@ public sealed class InspectTests : IDisposable
     {
         TemporaryNode.Write(_node.Paths.At("var/lib/etcd/member/snap/db"), new string('\0', 8192));
 
-        var run = await CommandRun.OfAsync(_node, new FakeHost(), "etcd", "inspect", _node.Paths.EtcdDataDirectory);
+        var run = await CommandRun.OfAsync(_node, "etcd", "inspect", _node.Paths.EtcdDataDirectory);
 
-        Assert.Equal(2, run.ExitCode);
-        Assert.Contains("no bbolt database", run.Error, StringComparison.Ordinal);
+        run.AssertError(2, "no bbolt database");
     }
 }

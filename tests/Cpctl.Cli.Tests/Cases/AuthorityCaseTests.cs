@@ -1,5 +1,4 @@
 using Cpctl.NodeLocal.Tests;
-using Cpctl.NodeLocal.Tests.Host;
 using Cpctl.Pki.Import;
 
 namespace Cpctl.Cli.Tests.Cases;
@@ -23,9 +22,8 @@ public sealed class AuthorityCaseTests : IDisposable
         var folder = Copy(name);
 
         Assert.Contains(CaDirectoryReader.Read(folder, Now).Problems, problem => problem.Contains(reason, StringComparison.Ordinal));
-        var run = await CommandRun.OfAsync(_node, new FakeHost(), "certs", "inspect", Path.Combine(folder, "ca.crt"));
-        Assert.Equal(1, run.ExitCode);
-        Assert.Contains(reason, run.Output, StringComparison.Ordinal);
+        var run = await CommandRun.OfAsync(_node, "certs", "inspect", Path.Combine(folder, "ca.crt"));
+        run.AssertOutput(1, reason);
     }
 
     [Fact]

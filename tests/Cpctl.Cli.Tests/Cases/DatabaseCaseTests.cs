@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Restoration;
 using Cpctl.NodeLocal.Tests;
-using Cpctl.NodeLocal.Tests.Host;
 
 namespace Cpctl.Cli.Tests.Cases;
 
@@ -28,23 +27,15 @@ public sealed class DatabaseCaseTests : IDisposable
         Assert.DoesNotContain(run.Output.Split('\n'), line => line.StartsWith("bundle: good", StringComparison.Ordinal));
     }
 
-    [Fact]
-    public async Task Inspect_BucketOfKeysIsMissing_IsDamaged()
+    [Theory]
+    [InlineData("bucket-key-has-another-name.db", 1, "DAMAGED", "bucket \"key\" is missing")]
+    [InlineData("compacted-beyond-the-last-write.db", 0, "note: it was compacted at revision")]
+    [InlineData("revision-at-the-end.db", 0, "a restore refuses it")]
+    public async Task Inspect_UnusualDatabase_SaysWhatIsWrongAndFailsOnlyForDamage(string database, int code, params string[] said)
     {
-        var run = await InspectAsync("bucket-key-has-another-name.db");
+        var run = await InspectAsync(database);
 
-        Assert.Equal(1, run.ExitCode);
-        Assert.Contains("DAMAGED", run.Output, StringComparison.Ordinal);
-        Assert.Contains("bucket \"key\" is missing", run.Output, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task Inspect_CompactedBehindTheLastWrite_SaysSo()
-    {
-        var run = await InspectAsync("compacted-beyond-the-last-write.db");
-
-        Assert.Equal(0, run.ExitCode);
-        Assert.Contains("note: it was compacted at revision", run.Output, StringComparison.Ordinal);
+        run.AssertOutput(code, said);
     }
 
     [Fact]
@@ -56,15 +47,6 @@ public sealed class DatabaseCaseTests : IDisposable
         var json = JsonNode.Parse(run.Output)!;
         Assert.Equal(("853b9c28", true), ((string?)json["hash"], (bool)json["intact"]!));
         Assert.Contains("meta pages", (string?)Assert.Single(json["notes"]!.AsArray()), StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task Inspect_RevisionAtTheEnd_IsIntactAndToldToBeRefused()
-    {
-        var run = await InspectAsync("revision-at-the-end.db");
-
-        Assert.Equal(0, run.ExitCode);
-        Assert.Contains("a restore refuses it", run.Output, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -104,5 +86,5 @@ public sealed class DatabaseCaseTests : IDisposable
     }
 
     private Task<CommandRun> InspectAsync(string database, params string[] more) =>
-        CommandRun.OfAsync(_node, new FakeHost(), ["backup", "inspect", CaseFiles.PathOf($"databases/{database}"), .. more]);
+        CommandRun.OfAsync(_node, ["backup", "inspect", CaseFiles.PathOf($"databases/{database}"), .. more]);
 }

@@ -1,12 +1,10 @@
 using System.Text;
 using Cpctl.Api.Contract;
 using Cpctl.Cli.Services;
-using Cpctl.Cli.Terminal;
 using Cpctl.KubeClient;
 using Cpctl.KubeClient.Access;
 using Cpctl.KubeClient.Http;
 using Cpctl.NodeLocal.Tests;
-using Cpctl.NodeLocal.Tests.Host;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Cpctl.Cli.Tests.Cases;
@@ -17,14 +15,14 @@ public sealed class KubeconfigCaseTests : IDisposable
 {
     private readonly TemporaryNode _node = new();
 
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
     public void Dispose() => _node.Dispose();
 
     [Fact]
     public async Task Inspect_CommentSpeaksOfPem_IsKnownAsKubeconfig()
     {
-        var run = await InspectAsync(
-            await File.ReadAllBytesAsync(CaseFiles.PathOf("kubeconfigs/ok-comment-with-pem-words"), TestContext.Current.CancellationToken)
-        );
+        var run = await InspectAsync(await File.ReadAllBytesAsync(CaseFiles.PathOf("kubeconfigs/ok-comment-with-pem-words"), Cancel));
 
         Assert.Contains(": kubeconfig", run.Output, StringComparison.Ordinal);
         Assert.Contains("cluster c, certificate", run.Output, StringComparison.Ordinal);
@@ -35,7 +33,7 @@ public sealed class KubeconfigCaseTests : IDisposable
     [InlineData("apiVersion: v1\nkind: Config\n", "apiVersion: v1\n")]
     public async Task Inspect_WithoutKind_IsKnownAsKubeconfig(string part, string instead)
     {
-        var text = await File.ReadAllTextAsync(CaseFiles.PathOf("kubeconfigs/split/two"), TestContext.Current.CancellationToken);
+        var text = await File.ReadAllTextAsync(CaseFiles.PathOf("kubeconfigs/split/two"), Cancel);
 
         Assert.Contains(
             ": kubeconfig",
@@ -51,30 +49,20 @@ public sealed class KubeconfigCaseTests : IDisposable
     [InlineData(true, false)]
     public async Task Inspect_Utf16_IsKnownAndTold(bool bigEndian, bool marked)
     {
-        var text = await File.ReadAllTextAsync(CaseFiles.PathOf("kubeconfigs/split/two"), TestContext.Current.CancellationToken);
+        var text = await File.ReadAllTextAsync(CaseFiles.PathOf("kubeconfigs/split/two"), Cancel);
         var encoding = new UnicodeEncoding(bigEndian, marked);
 
         var run = await InspectAsync([.. encoding.GetPreamble(), .. encoding.GetBytes(text)]);
 
-        Assert.Equal(1, run.ExitCode);
-        Assert.Contains(": kubeconfig", run.Output, StringComparison.Ordinal);
-        Assert.Contains("UTF-16", run.Output, StringComparison.Ordinal);
+        run.AssertOutput(1, ": kubeconfig", "UTF-16");
     }
 
     [Fact]
     public async Task Command_TokenWithLineBreak_IsBadInputNamingTheUser()
     {
-        var run = await CommandRun.OfAsync(
-            _node,
-            new FakeHost(),
-            "token",
-            "list",
-            "--kubeconfig",
-            CaseFiles.PathOf("kubeconfigs/token-with-line-break")
-        );
+        var run = await CommandRun.OfAsync(_node, "token", "list", "--kubeconfig", CaseFiles.PathOf("kubeconfigs/token-with-line-break"));
 
-        Assert.Equal(2, run.ExitCode);
-        Assert.Contains("the token of user \"u\" contains a line break", run.Error, StringComparison.Ordinal);
+        run.AssertError(2, "the token of user \"u\" contains a line break");
         Assert.DoesNotContain("abc.def", run.Error, StringComparison.Ordinal);
     }
 
@@ -114,18 +102,11 @@ public sealed class KubeconfigCaseTests : IDisposable
     {
         var broken = TemporaryNode.Write(_node.Paths.At("broken"), "a: [");
 
-        Assert.Contains(
-            "none of these",
-            Assert.Throws<CpctlException>(() => ClusterConnectionConfig.FromKubeconfigs(["/no/one", "/no/two"])).Why,
-            StringComparison.Ordinal
-        );
-        Assert.Contains(
-            broken,
-            Assert
-                .Throws<CpctlException>(() => ClusterConnectionConfig.FromKubeconfigs([broken, CaseFiles.PathOf("kubeconfigs/split/two")]))
-                .Why,
-            StringComparison.Ordinal
-        );
+        Assert.Contains("none of these", Refusal("/no/one", "/no/two"), StringComparison.Ordinal);
+        Assert.Contains(broken, Refusal(broken, CaseFiles.PathOf("kubeconfigs/split/two")), StringComparison.Ordinal);
+
+        static string Refusal(params string[] files) =>
+            Assert.Throws<CpctlException>(() => ClusterConnectionConfig.FromKubeconfigs(files)).Why;
     }
 
     [Fact]
@@ -142,24 +123,12 @@ public sealed class KubeconfigCaseTests : IDisposable
             """
         );
         File.SetUnixFileMode(plugin, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
-        var config = TemporaryNode.Write(
-            _node.Paths.At("config"),
-            "current-context: x\ncontexts: [{name: x, context: {cluster: c, user: u}}]\nclusters: [{name: c, cluster: {server: 'https://127.0.0.1:1'}}]\nusers: [{name: u, user: {exec: {command: ./plugin.sh}}}]\n"
-        );
         await using var heard = new AnsweringWriter("ABCD: ", () => File.WriteAllText(answer, ""));
-        var console = new CliConsole(TextReader.Null, TextWriter.Null, heard, false, false, false);
-        var options = ClusterConnection.Options(console) with { RequestTimeout = TimeSpan.FromMinutes(1) };
-        using var client = new KubernetesClient(
-            ClusterConnectionConfig.FromKubeconfig(config),
-            TimeProvider.System,
-            NullLogger.Instance,
-            options
-        );
+        var options = ClusterConnection.Options(TestConsole.Of(TextWriter.Null, heard)) with { RequestTimeout = TimeSpan.FromMinutes(1) };
+        using var client = ClientWithPlugin("{command: ./plugin.sh}", options);
 
         // Nobody listens there: that the request was tried at all shows that the plugin gave its token.
-        var failed = await Assert.ThrowsAsync<KubernetesTransportException>(() =>
-            client.GetRawAsync("/readyz", TestContext.Current.CancellationToken)
-        );
+        var failed = await Assert.ThrowsAsync<KubernetesTransportException>(() => client.GetRawAsync("/readyz", Cancel));
 
         Assert.Contains("No API server can be reached", failed.Message, StringComparison.Ordinal);
         Assert.Equal("open https://login.example.org and say \\u001b[1mABCD: ", heard.Text);
@@ -182,32 +151,32 @@ public sealed class KubeconfigCaseTests : IDisposable
     [Fact]
     public async Task Plugin_ThatTakesLongerThanItsLimit_IsToldInSeconds()
     {
-        var access = ClusterConnectionConfig.FromKubeconfig(
-            TemporaryNode.Write(
-                _node.Paths.At("config"),
-                "current-context: x\ncontexts: [{name: x, context: {cluster: c, user: u}}]\nclusters: [{name: c, cluster: {server: 'https://127.0.0.1:1'}}]\nusers: [{name: u, user: {exec: {command: sleep, args: ['60']}}}]\n"
-            )
-        );
-        using var client = new KubernetesClient(
-            access,
-            TimeProvider.System,
-            NullLogger.Instance,
-            new KubernetesClientOptions { PluginTimeout = TimeSpan.FromSeconds(0.2) }
-        );
+        var options = new KubernetesClientOptions { PluginTimeout = TimeSpan.FromSeconds(0.2) };
+        using var client = ClientWithPlugin("{command: sleep, args: ['60']}", options);
 
-        var failed = await Assert.ThrowsAsync<KubernetesTransportException>(() =>
-            client.GetRawAsync("/readyz", TestContext.Current.CancellationToken)
-        );
+        var failed = await Assert.ThrowsAsync<KubernetesTransportException>(() => client.GetRawAsync("/readyz", Cancel));
 
         Assert.Contains("did not finish within 0.2 s", failed.Message, StringComparison.Ordinal);
+    }
+
+    private KubernetesClient ClientWithPlugin(string exec, KubernetesClientOptions options)
+    {
+        var text = $$"""
+            current-context: x
+            contexts: [{name: x, context: {cluster: c, user: u} }]
+            clusters: [{name: c, cluster: {server: 'https://127.0.0.1:1'} }]
+            users: [{name: u, user: {exec: {{exec}} } }]
+            """;
+        var access = ClusterConnectionConfig.FromKubeconfig(TemporaryNode.Write(_node.Paths.At("config"), text));
+        return new KubernetesClient(access, TimeProvider.System, NullLogger.Instance, options);
     }
 
     private async Task<CommandRun> InspectAsync(byte[] content)
     {
         var file = _node.Paths.At("config");
-        await File.WriteAllBytesAsync(file, content, TestContext.Current.CancellationToken);
+        await File.WriteAllBytesAsync(file, content, Cancel);
         File.SetUnixFileMode(file, UnixFileMode.UserRead | UnixFileMode.UserWrite);
-        return await CommandRun.OfAsync(_node, new FakeHost(), "certs", "inspect", file);
+        return await CommandRun.OfAsync(_node, "certs", "inspect", file);
     }
 
     /// <summary>An output writer that simulates a user: it runs an action once a prompt has been written.</summary>

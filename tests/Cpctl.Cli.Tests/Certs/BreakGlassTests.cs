@@ -3,7 +3,6 @@ using System.Text;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Tests;
-using Cpctl.NodeLocal.Tests.Host;
 using Cpctl.Pki.Signers;
 
 namespace Cpctl.Cli.Tests.Certs;
@@ -26,11 +25,10 @@ public sealed class BreakGlassTests : IDisposable
     [Fact]
     public async Task BreakGlass_NoApi_WritesAShortLivedCertificateOfMasters()
     {
-        var file = Path.Combine(_node.Paths.Root, "masters.conf");
-        var run = await CommandRun.OfAsync(_node, new FakeHost(), ["certs", "break-glass", "-o", file, "--valid-for", "30m"]);
+        var file = _node.Paths.At("masters.conf");
+        var run = await CommandRun.OfAsync(_node, ["certs", "break-glass", "-o", file, "--valid-for", "30m"]);
 
-        Assert.Equal(0, run.ExitCode);
-        Assert.Contains("no API server answered", run.Error, StringComparison.Ordinal);
+        run.AssertError(0, "no API server answered");
         Assert.Equal(FileModes.Secret, File.GetUnixFileMode(file));
         using var certificate = CertificateIn(File.ReadAllText(file));
         Assert.Contains("O=system:masters", certificate.Subject, StringComparison.Ordinal);
@@ -46,7 +44,7 @@ public sealed class BreakGlassTests : IDisposable
     [Fact]
     public async Task BreakGlass_DryRun_IssuesAndRecordsNothing()
     {
-        var run = await CommandRun.OfAsync(_node, new FakeHost(), ["certs", "break-glass", "--dry-run"]);
+        var run = await CommandRun.OfAsync(_node, ["certs", "break-glass", "--dry-run"]);
 
         Assert.Equal((0, ""), (run.ExitCode, run.Output));
         Assert.Contains("would be issued", run.Error, StringComparison.Ordinal);
@@ -56,7 +54,7 @@ public sealed class BreakGlassTests : IDisposable
     [Fact]
     public async Task BreakGlass_NoFile_GoesToStandardOutputAlone()
     {
-        var run = await CommandRun.OfAsync(_node, new FakeHost(), ["certs", "break-glass", "--server", "https://10.0.0.1:6443"]);
+        var run = await CommandRun.OfAsync(_node, ["certs", "break-glass", "--server", "https://10.0.0.1:6443"]);
 
         Assert.Contains(
             "https://10.0.0.1:6443",
@@ -66,24 +64,15 @@ public sealed class BreakGlassTests : IDisposable
     }
 
     [Theory]
-    [InlineData("25h")]
-    [InlineData("0s")]
-    [InlineData("soon")]
-    public async Task BreakGlass_UnfitDuration_IsRefusedAndNothingIsIssued(string validFor)
+    [InlineData("--valid-for", "25h")]
+    [InlineData("--valid-for", "0s")]
+    [InlineData("--valid-for", "soon")]
+    [InlineData("--server", "http://10.0.0.1:6443")]
+    [InlineData("--server", "10.0.0.1")]
+    [InlineData("--server", "https://me:secret@10.0.0.1")]
+    public async Task BreakGlass_UnfitDurationOrServer_IsRefusedAndNothingIsIssued(string option, string value)
     {
-        var run = await CommandRun.OfAsync(_node, new FakeHost(), ["certs", "break-glass", "--valid-for", validFor]);
-
-        Assert.Equal((2, ""), (run.ExitCode, run.Output));
-        Assert.Empty(PhaseJournal.Read(_node.Paths.BreakGlassJournal));
-    }
-
-    [Theory]
-    [InlineData("http://10.0.0.1:6443")]
-    [InlineData("10.0.0.1")]
-    [InlineData("https://me:secret@10.0.0.1")]
-    public async Task BreakGlass_ServerIsNoUrl_IsRefusedAndNothingIsIssued(string server)
-    {
-        var run = await CommandRun.OfAsync(_node, new FakeHost(), ["certs", "break-glass", "--server", server]);
+        var run = await CommandRun.OfAsync(_node, ["certs", "break-glass", option, value]);
 
         Assert.Equal((2, ""), (run.ExitCode, run.Output));
         Assert.Empty(PhaseJournal.Read(_node.Paths.BreakGlassJournal));
@@ -92,9 +81,9 @@ public sealed class BreakGlassTests : IDisposable
     [Fact]
     public async Task BreakGlass_FileExists_IsNotOverwritten()
     {
-        var file = Path.Combine(_node.Paths.Root, "masters.conf");
+        var file = _node.Paths.At("masters.conf");
         File.WriteAllText(file, "mine");
-        var run = await CommandRun.OfAsync(_node, new FakeHost(), ["certs", "break-glass", "-o", file]);
+        var run = await CommandRun.OfAsync(_node, ["certs", "break-glass", "-o", file]);
 
         Assert.Equal((2, "mine"), (run.ExitCode, File.ReadAllText(file)));
     }
@@ -103,10 +92,9 @@ public sealed class BreakGlassTests : IDisposable
     public async Task BreakGlass_NoAuthorityHere_SaysWhere()
     {
         using var other = new TemporaryNode();
-        var run = await CommandRun.OfAsync(other, new FakeHost(), ["certs", "break-glass"]);
+        var run = await CommandRun.OfAsync(other, ["certs", "break-glass"]);
 
-        Assert.Equal(2, run.ExitCode);
-        Assert.Contains("root on a control-plane node", run.Error, StringComparison.Ordinal);
+        run.AssertError(2, "root on a control-plane node");
     }
 
     private static X509Certificate2 CertificateIn(string kubeconfig) =>

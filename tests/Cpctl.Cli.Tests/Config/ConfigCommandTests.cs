@@ -2,7 +2,6 @@ using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Cli.Config;
 using Cpctl.NodeLocal.Tests;
-using Cpctl.NodeLocal.Tests.Host;
 
 namespace Cpctl.Cli.Tests.Config;
 
@@ -72,9 +71,7 @@ public sealed class ConfigCommandTests : IDisposable
         var text = Comment + Head.Replace("v1beta1", "v1alpha1", StringComparison.Ordinal);
         var earlier = Write(text);
         var before = await RunAsync("validate", earlier);
-        Assert.Equal(0, before.ExitCode);
-        Assert.Contains("note: ", before.Error, StringComparison.Ordinal);
-        Assert.Contains("`cpctl config migrate`", before.Error, StringComparison.Ordinal);
+        before.AssertError(0, "note: ", "`cpctl config migrate`");
 
         var run = await RunAsync("migrate", earlier);
 
@@ -106,7 +103,7 @@ public sealed class ConfigCommandTests : IDisposable
 
         Assert.Equal((2, ""), (run.ExitCode, run.Output));
         Assert.All(lines, line => Assert.Contains(line, run.Error, StringComparison.Ordinal));
-        Assert.Equal((await CommandRun.OfAsync(_node, new FakeHost(), "bootstrap", "--config", file)).Error, run.Error);
+        Assert.Equal((await CommandRun.OfAsync(_node, "bootstrap", "--config", file)).Error, run.Error);
     }
 
     [Fact]
@@ -136,7 +133,7 @@ public sealed class ConfigCommandTests : IDisposable
         Assert.Contains("spec.images.cpctl is not set", run.Error, StringComparison.Ordinal);
     }
 
-    private string Write(string text) => TemporaryNode.Write(Path.Combine(_node.Paths.Root, "cluster.yaml"), text);
+    private string Write(string text) => TemporaryNode.Write(_node.Paths.At("cluster.yaml"), text);
 
-    private Task<CommandRun> RunAsync(params string[] arguments) => CommandRun.OfAsync(_node, new FakeHost(), ["config", .. arguments]);
+    private Task<CommandRun> RunAsync(params string[] arguments) => CommandRun.OfAsync(_node, ["config", .. arguments]);
 }

@@ -13,9 +13,9 @@ public sealed class ConfigInitTests : IDisposable
     private readonly TemporaryNode _node = new();
     private readonly FakeHost _host = new() { KubeletAnswer = "Kubernetes v1.34.3" };
 
-    private string Config => Path.Combine(_node.Paths.Root, "cluster.yaml");
+    private string Config => _node.Paths.At("cluster.yaml");
 
-    private string Key => Path.Combine(_node.Paths.Root, "recovery.key");
+    private string Key => _node.Paths.At("recovery.key");
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -67,7 +67,7 @@ public sealed class ConfigInitTests : IDisposable
     public async Task Init_Patch_AddsAndRemovesSettings()
     {
         var patch = TemporaryNode.Write(
-            Path.Combine(_node.Paths.Root, "patch.yaml"),
+            _node.Paths.At("patch.yaml"),
             """spec: {version: v1.20.3, backup: null, dns: {replicas: 3}, apiServer: {extraFiles: {a: "one\n\n two\n\n"}}}"""
         );
         _host.Programs.Clear();
@@ -106,8 +106,7 @@ public sealed class ConfigInitTests : IDisposable
     {
         var run = await RunAsync(Config, option, value);
 
-        Assert.Equal(2, run.ExitCode);
-        Assert.Contains(expected, run.Error, StringComparison.Ordinal);
+        run.AssertError(2, expected);
         Assert.Empty(Directory.GetFileSystemEntries(_node.Paths.Root));
     }
 

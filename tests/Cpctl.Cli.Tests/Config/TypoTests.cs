@@ -1,6 +1,5 @@
 using Cpctl.Cli.Tests.Documentation;
 using Cpctl.NodeLocal.Tests;
-using Cpctl.NodeLocal.Tests.Host;
 
 namespace Cpctl.Cli.Tests.Config;
 
@@ -20,14 +19,11 @@ public sealed class TypoTests : IDisposable
     [Fact]
     public async Task Validate_ManyTypos_NamesEachWithItsPlaceAndWhatWouldBeRight()
     {
-        var file = TemporaryNode.Write(Path.Combine(_node.Paths.Root, "cluster.yaml"), Repository.Read($"{Folder}/typos.yaml"));
+        var file = TemporaryNode.Write(_node.Paths.At("cluster.yaml"), Repository.Read($"{Folder}/typos.yaml"));
 
-        var run = await CommandRun.OfAsync(_node, new FakeHost(), "config", "validate", file);
+        var run = await CommandRun.OfAsync(_node, "config", "validate", file);
 
         Assert.Equal((2, ""), (run.ExitCode, run.Output));
-        var said = run.Error.Replace(file, "cluster.yaml", StringComparison.Ordinal);
-        if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")
-            File.WriteAllText(Repository.PathOf($"{Folder}/typos.txt"), said);
-        Assert.Equal(Repository.Read($"{Folder}/typos.txt"), said);
+        Repository.AssertGolden($"{Folder}/typos.txt", run.Error.Replace(file, "cluster.yaml", StringComparison.Ordinal));
     }
 }

@@ -85,9 +85,7 @@ public sealed class DoctorCommandTests : IDisposable
 
         var run = await CommandRun.OfAsync(_files.Node, host, "doctor", "--machine");
 
-        Assert.Equal(1, run.ExitCode);
-        Assert.Contains("it last failed with: command failed: unknown flag: --old\n", run.Output, StringComparison.Ordinal);
-        Assert.Contains("the address 10.0.0.7,", run.Output, StringComparison.Ordinal);
+        run.AssertOutput(1, "it last failed with: command failed: unknown flag: --old\n", "the address 10.0.0.7,");
         Assert.DoesNotContain("10.0.0.1", run.Output, StringComparison.Ordinal);
     }
 
@@ -156,8 +154,7 @@ public sealed class DoctorCommandTests : IDisposable
         return pod;
     }
 
-    private Task<CommandRun> RunAsync(params string[] arguments) =>
-        CommandRun.OfAsync(_files.Node, new FakeHost(), ["doctor", .. arguments]);
+    private Task<CommandRun> RunAsync(params string[] arguments) => CommandRun.OfAsync(_files.Node, ["doctor", .. arguments]);
 
     private string[] Files() =>
         [

@@ -1,7 +1,7 @@
-using System.Diagnostics;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Cpctl.Api.Contract.Configuration;
+using Cpctl.NodeLocal;
 
 namespace Cpctl.Cli.Tests.Documentation;
 
@@ -54,13 +54,8 @@ public sealed partial class AlertRulesTests
         var groups = rules[rules.IndexOf("groups:\n", StringComparison.Ordinal)..].TrimEnd('\n').Split('\n');
         var expected =
             objects[..objects.IndexOf("  groups:\n", StringComparison.Ordinal)] + string.Concat(groups.Select(line => $"  {line}\n"));
-        if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")
-        {
-            File.WriteAllText(Repository.PathOf(Objects), expected);
-            return;
-        }
 
-        Assert.Equal(expected, objects);
+        Repository.AssertGolden(Objects, expected);
     }
 
     [Fact]
@@ -127,19 +122,10 @@ public sealed partial class AlertRulesTests
 
     private static async Task<string> RunAsync(string program, params string[] arguments)
     {
-        using var process = Process.Start(
-            new ProcessStartInfo(program, arguments)
-            {
-                RedirectStandardOutput = true,
-                RedirectStandardError = true,
-                UseShellExecute = false,
-            }
-        )!;
         using var limit = new CancellationTokenSource(Limit);
-        var (output, error) = (process.StandardOutput.ReadToEndAsync(limit.Token), process.StandardError.ReadToEndAsync(limit.Token));
-        await process.WaitForExitAsync(limit.Token);
-        Assert.True(process.ExitCode == 0, $"{Path.GetFileName(program)} {string.Join(' ', arguments)}: {await output}{await error}");
-        return await output;
+        var run = await ProgramRunResult.RunAsync(program, arguments, limit.Token);
+        Assert.True(run.ExitCode == 0, $"{Path.GetFileName(program)} {string.Join(' ', arguments)}: {run.Output}{run.Error}");
+        return run.Output;
     }
 
     [GeneratedRegex(

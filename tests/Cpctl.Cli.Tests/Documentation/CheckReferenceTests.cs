@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Cpctl.Adoption.Doctor;
 using Cpctl.Api.Contract.Checks;
 using Cpctl.Bootstrap.Preflight;
@@ -11,39 +10,21 @@ public sealed class CheckReferenceTests
 {
     [Fact]
     public void Preflight_Table_IsThatOfTheCode() =>
-        AssertTable(
+        Repository.AssertTable(
             "docs/preflight.md",
+            "checks",
             "| check | passes when | otherwise | `--fix` |\n|---|---|---|---|",
             PreflightCatalog.All.Select(Row)
         );
 
     [Fact]
     public void Doctor_Table_IsThatOfTheCode() =>
-        AssertTable(
+        Repository.AssertTable(
             "docs/adopt.md",
+            "checks",
             "| check | finds |\n|---|---|",
             DoctorChecks.Definitions.Select(check => $"| `{check.Name}` | {check.Description} |\n")
         );
-
-    private static void AssertTable(string page, string header, IEnumerable<string> rows)
-    {
-        var text = Repository.Read(page);
-        var table = $"\n{header}\n{string.Concat(rows)}\n";
-        var expected = Regex.Replace(
-            text,
-            "(?<=<!-- checks -->\n).*?(?=<!-- end -->)",
-            table,
-            RegexOptions.Singleline,
-            TimeSpan.FromSeconds(5)
-        );
-        if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")
-        {
-            File.WriteAllText(Repository.PathOf(page), expected);
-            return;
-        }
-
-        Assert.Equal(expected, text);
-    }
 
     private static string Row(PreflightCheck check) =>
         $"| `{check.Name}` | {check.Description} | {Level(check)} | {check.Fix} |\n".Replace("|  |", "| |", StringComparison.Ordinal);

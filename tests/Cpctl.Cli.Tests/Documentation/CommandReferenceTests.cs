@@ -11,17 +11,17 @@ public sealed class CommandReferenceTests
     private static readonly System.CommandLine.RootCommand Root = CommandTree.Build(CliServices.OfProcess());
 
     [Fact]
-    public void CommittedReference_IsWhatTheCommandTreeSays() => Holds("docs/commands.md", CommandMarkdown.Of(Root));
+    public void CommittedReference_IsWhatTheCommandTreeSays() => Repository.AssertGolden("docs/commands.md", CommandMarkdown.Of(Root));
 
     [Fact]
-    public void CommittedManPage_IsWhatTheCommandTreeSays() => Holds("docs/man/cpctl.1", CommandManPage.Of(Root));
+    public void CommittedManPage_IsWhatTheCommandTreeSays() => Repository.AssertGolden("docs/man/cpctl.1", CommandManPage.Of(Root));
 
     [Theory]
     [InlineData("bash")]
     [InlineData("zsh")]
     [InlineData("fish")]
     public void CommittedCompletion_IsWhatTheProgramPrints(string shell) =>
-        Holds($"docs/completions/cpctl.{shell}", CompletionScripts.For(shell));
+        Repository.AssertGolden($"docs/completions/cpctl.{shell}", CompletionScripts.For(shell));
 
     [Fact]
     public void ExitCodes_AreAllExplained() =>
@@ -45,12 +45,5 @@ public sealed class CommandReferenceTests
             );
 
         Assert.Empty(without);
-    }
-
-    private static void Holds(string file, string expected)
-    {
-        if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")
-            File.WriteAllText(Repository.PathOf(file), expected);
-        Assert.Equal(expected, Repository.Read(file));
     }
 }

@@ -18,18 +18,9 @@ public sealed partial class MetricCatalogTests
     [Fact]
     public void Reference_Tables_AreThoseOfTheCode()
     {
-        var text = Repository.Read(Reference);
-        var expected = text;
-        expected = Filled(expected, "both", Agent.Intersect(Operator));
-        expected = Filled(expected, "agent", Agent.Except(Operator));
-        expected = Filled(expected, "operator", Operator.Except(Agent));
-        if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")
-        {
-            File.WriteAllText(Repository.PathOf(Reference), expected);
-            return;
-        }
-
-        Assert.Equal(expected, text);
+        AssertTable("both", Agent.Intersect(Operator));
+        AssertTable("agent", Agent.Except(Operator));
+        AssertTable("operator", Operator.Except(Agent));
     }
 
     [Theory]
@@ -57,21 +48,14 @@ public sealed partial class MetricCatalogTests
         Assert.All(all, metric => Assert.EndsWith(".", metric.Help, StringComparison.Ordinal));
     }
 
-    private static string Filled(string text, string section, IEnumerable<MetricDefinition> metrics)
+    private static void AssertTable(string section, IEnumerable<MetricDefinition> metrics)
     {
         var rows = metrics
             .OrderBy(metric => metric.Name, StringComparer.Ordinal)
             .Select(metric =>
                 $"| `{metric.Name}` | {metric.Kind.ToString().ToLowerInvariant()} | {string.Join(", ", metric.Labels)} | {metric.Help} |\n"
             );
-        var table = $"\n| metric | type | labels | what it says |\n|---|---|---|---|\n{string.Concat(rows)}\n";
-        return Regex.Replace(
-            text,
-            $"(?<=<!-- {section} -->\n).*?(?=<!-- end -->)",
-            table.Replace("$", "$$", StringComparison.Ordinal),
-            RegexOptions.Singleline,
-            TimeSpan.FromSeconds(5)
-        );
+        Repository.AssertTable(Reference, section, "| metric | type | labels | what it says |\n|---|---|---|---|", rows);
     }
 
     private static IEnumerable<string> Series(MetricDefinition metric) =>

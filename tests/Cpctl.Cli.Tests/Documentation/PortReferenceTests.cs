@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text.RegularExpressions;
 using Cpctl.Api.Contract.Configuration;
 
 namespace Cpctl.Cli.Tests.Documentation;
@@ -11,28 +10,13 @@ public sealed class PortReferenceTests
     private const string Reference = "docs/ports.md";
 
     [Fact]
-    public void Reference_Table_IsThatOfTheCode()
-    {
-        var text = Repository.Read(Reference);
-        var table =
-            "\n| port | for | listens on | who connects | from where |\n|---|---|---|---|---|\n"
-            + string.Concat(ComponentPorts.All.Select(Row))
-            + "\n";
-        var expected = Regex.Replace(
-            text,
-            "(?<=<!-- ports -->\n).*?(?=<!-- end -->)",
-            table,
-            RegexOptions.Singleline,
-            TimeSpan.FromSeconds(5)
+    public void Reference_Table_IsThatOfTheCode() =>
+        Repository.AssertTable(
+            Reference,
+            "ports",
+            "| port | for | listens on | who connects | from where |\n|---|---|---|---|---|",
+            ComponentPorts.All.Select(Row)
         );
-        if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")
-        {
-            File.WriteAllText(Repository.PathOf(Reference), expected);
-            return;
-        }
-
-        Assert.Equal(expected, text);
-    }
 
     [Fact]
     public void Reference_Text_NamesThePortsThatAreNotInTheTable() =>

@@ -3,7 +3,6 @@ using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Cli.Backup;
 using Cpctl.Cli.Services;
-using Cpctl.Cli.Terminal;
 using Cpctl.Cluster.Nodes.Requests;
 using Cpctl.KubeClient;
 using Cpctl.Pki.Rotation;
@@ -20,7 +19,6 @@ public sealed class LegacyOperatorCheckTests : IDisposable
 {
     private readonly ReleaseFixture _release = new("6eba5cd9");
     private readonly FakeKubernetes _api = new();
-    private readonly CliConsole _console = new(TextReader.Null, TextWriter.Null, TextWriter.Null, false, false, false);
 
     public LegacyOperatorCheckTests()
     {
@@ -29,7 +27,7 @@ public sealed class LegacyOperatorCheckTests : IDisposable
         _api.Put(ResourceTypes.Leases, RecordedLease);
     }
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     private ControlPlane ControlPlane => _api.Get(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName);
 
@@ -84,36 +82,36 @@ public sealed class LegacyOperatorCheckTests : IDisposable
     [Fact]
     public async Task RolloutPause_SetsTheFieldThatThisOperatorReads()
     {
-        await new RolloutPauseSetter(_api).SetAsync(paused: true, dryRun: false, Cancellation);
+        await new RolloutPauseSetter(_api).SetAsync(paused: true, dryRun: false, Cancel);
         Assert.True(ControlPlane.Spec.Rollout.Paused);
 
-        await new RolloutPauseSetter(_api).SetAsync(paused: false, dryRun: false, Cancellation);
+        await new RolloutPauseSetter(_api).SetAsync(paused: false, dryRun: false, Cancel);
         Assert.False(PauseAnnotation.IsRolloutPaused(ControlPlane));
     }
 
     [Fact]
     public Task BackupPause_IsRefused() =>
-        AssertRefusedAsync(() => new BackupPauseHandler(_api, _console).SetAsync(paused: true, dryRun: false, Cancellation));
+        AssertRefusedAsync(() => new BackupPauseHandler(_api, TestConsole.Silent).SetAsync(paused: true, dryRun: false, Cancel));
 
     [Fact]
     public Task Evict_IsRefusedInsteadOfBecomingAPlainRemoval()
     {
         var removal = new NodeRemovalRequester(_api, TimeProvider.System, TextWriter.Null, TextWriter.Null);
-        return AssertRefusedAsync(() => removal.RemoveAsync("cp1", evict: true, dryRun: false, wait: false, Cancellation));
+        return AssertRefusedAsync(() => removal.RemoveAsync("cp1", evict: true, dryRun: false, wait: false, Cancel));
     }
 
     [Fact]
     public Task RotationToAProvidedAuthority_IsRefused()
     {
         var rotation = new RotationRequester(_api, RotationName.Etcd, SignerSet.TryLoad(_release.Paths)!.FrontProxy.Active);
-        return AssertRefusedAsync(() => rotation.CheckAsync(ControlPlane, Cancellation));
+        return AssertRefusedAsync(() => rotation.CheckAsync(ControlPlane, Cancel));
     }
 
     [Fact]
     public Task Pool_IsRefused()
     {
         Refuse("nodepools", HttpStatusCode.NotFound);
-        return AssertRefusedAsync(() => new NodePoolAssigner(_api).ChangeAsync("cp1", "gpu", dryRun: false, Cancellation));
+        return AssertRefusedAsync(() => new NodePoolAssigner(_api).ChangeAsync("cp1", "gpu", dryRun: false, Cancel));
     }
 
     private async Task AssertRefusedAsync(Func<Task> command)
@@ -130,5 +128,5 @@ public sealed class LegacyOperatorCheckTests : IDisposable
             path.Contains($"/{plural}", StringComparison.Ordinal) ? new KubernetesApiException(status, $"{status}", "refused") : null;
 
     private Task<string?> ProblemAsync(TimeSpan later) =>
-        new StaleStatusGuard(_api, _console, new ImpatientTime(_release.RecordedAt + later)).ProblemAsync(ControlPlane, Cancellation);
+        new StaleStatusGuard(_api, TestConsole.Silent, new ImpatientTime(_release.RecordedAt + later)).ProblemAsync(ControlPlane, Cancel);
 }

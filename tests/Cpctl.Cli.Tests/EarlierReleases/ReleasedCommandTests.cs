@@ -4,7 +4,6 @@ using System.Text.Json.Nodes;
 using Cpctl.Cli.Etcd;
 using Cpctl.Cli.Options;
 using Cpctl.Cli.Services;
-using Cpctl.Cli.Terminal;
 using Cpctl.Cli.Tests.Fuzz;
 using Cpctl.Cli.Tests.Release;
 using Cpctl.Etcd.Client;
@@ -67,8 +66,7 @@ public sealed class ReleasedCommandTests
     {
         await using var output = new StringWriter();
         await using var error = new StringWriter();
-        var console = new CliConsole(TextReader.Null, output, error, false, false, false);
-        var services = new CliServices(console, new StoppedClock(release.RecordedAt), new FakeHost(), release.Paths);
+        var services = new CliServices(TestConsole.Of(output, error), new StoppedClock(release.RecordedAt), new FakeHost(), release.Paths);
         List<string> arguments = [.. line.Split(' ').Select(word => word.StartsWith('/') ? release.Paths.At(word) : word)];
         var command = CommandTree.Build(services).Parse(arguments).CommandResult.Command;
         var offered = await File.ReadAllLinesAsync(ReleaseFixture.PathOf(commit, "interface.txt"), TestContext.Current.CancellationToken);
@@ -116,7 +114,7 @@ public sealed class ReleasedCommandTests
                 .FirstOrDefault(item => (string?)item!["metadata"]!["name"] == path[(slash + 1)..]);
         return found is not null ? (200, Encoding.UTF8.GetBytes(found.ToJsonString()))
             : path == "/metrics" ? (200, [])
-            : (404, """{"kind": "Status", "reason": "NotFound", "code": 404}"""u8.ToArray());
+            : DamagedApi.NotFound;
     }
 
     private static string Kubeconfig(string server) =>

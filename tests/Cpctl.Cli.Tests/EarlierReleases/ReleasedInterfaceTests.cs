@@ -6,7 +6,6 @@ using Cpctl.Cli.Monitoring;
 using Cpctl.Cli.Operator;
 using Cpctl.Cli.Options;
 using Cpctl.Cli.Services;
-using Cpctl.Cli.Terminal;
 using Cpctl.Cli.Tests.Documentation;
 using Cpctl.NodeLocal.Tests;
 using Cpctl.NodeLocal.Tests.Host;
@@ -43,8 +42,7 @@ public sealed class ReleasedInterfaceTests
     private static List<string> Commands()
     {
         using var node = new TemporaryNode();
-        var console = new CliConsole(TextReader.Null, TextWriter.Null, TextWriter.Null, false, false, false);
-        var root = CommandTree.Build(new CliServices(console, TimeProvider.System, new FakeHost(), node.Paths));
+        var root = CommandTree.Build(new CliServices(TestConsole.Silent, TimeProvider.System, new FakeHost(), node.Paths));
         FormerOptionNames.AddTo(root);
         return [.. Lines(root, CommandTree.ProgramName), .. Enum.GetValues<ExitCode>().Select(code => $"exit {(int)code} {code}")];
     }

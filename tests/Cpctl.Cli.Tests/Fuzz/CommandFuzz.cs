@@ -6,7 +6,6 @@ using Cpctl.Cli.Tests.Cases;
 using Cpctl.Fuzzing;
 using Cpctl.KubeClient.Access;
 using Cpctl.NodeLocal.Tests;
-using Cpctl.NodeLocal.Tests.Host;
 
 namespace Cpctl.Cli.Tests.Fuzz;
 
@@ -121,7 +120,7 @@ internal sealed class CommandFuzz : IAsyncDisposable
             3 => ["config", "print", Write("cluster.yaml", Configuration())],
             _ => [.. Pick(ApiCommands), "--kubeconfig", Write("kubeconfig", Kubeconfig())],
         };
-        var run = await CommandRun.OfAsync(_node, new FakeHost(), arguments);
+        var run = await CommandRun.OfAsync(_node, arguments);
         if (Directory.Exists(_node.Paths.At("out")))
             Directory.Delete(_node.Paths.At("out"), recursive: true);
         return (arguments, run);

@@ -1,7 +1,9 @@
+using System.Collections.Concurrent;
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
+using Cpctl.NodeLocal.Tests;
 
 namespace Cpctl.Cli.Tests.Fuzz;
 
@@ -21,7 +23,23 @@ internal sealed class DamagedApi : IAsyncDisposable
         _serving = ServeAsync();
     }
 
+    public static (int Code, byte[] Body) NotFound => (404, """{"kind": "Status", "reason": "NotFound", "code": 404}"""u8.ToArray());
+
     public string Address => $"http://{_listener.LocalEndpoint}";
+
+    /// <summary>The path and query of every request so far.</summary>
+    public ConcurrentQueue<string> Requests { get; } = new();
+
+    /// <summary>Writes a kubeconfig whose context x leads to this server, and returns its path.</summary>
+    public string WriteKubeconfig(string file) =>
+        TemporaryNode.Write(
+            file,
+            $$"""
+            current-context: x
+            contexts: [{name: x, context: {cluster: c} }]
+            clusters: [{name: c, cluster: {server: "{{Address}}"} }]
+            """
+        );
 
     public async ValueTask DisposeAsync()
     {
@@ -59,7 +77,9 @@ internal sealed class DamagedApi : IAsyncDisposable
 
         if (length > 0)
             await reader.ReadBlockAsync(new char[length], _end.Token);
-        var (code, body) = _answer(first.Split(' ').ElementAtOrDefault(1) ?? "");
+        var path = first.Split(' ').ElementAtOrDefault(1) ?? "";
+        Requests.Enqueue(path);
+        var (code, body) = _answer(path);
         var head = string.Create(
             CultureInfo.InvariantCulture,
             $"HTTP/1.1 {code} x\r\nContent-Type: application/json\r\nContent-Length: {body.Length}\r\nConnection: close\r\n\r\n"

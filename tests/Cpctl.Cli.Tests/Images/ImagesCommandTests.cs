@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Cpctl.NodeLocal.Tests;
-using Cpctl.NodeLocal.Tests.Host;
 
 namespace Cpctl.Cli.Tests.Images;
 
@@ -15,7 +14,7 @@ public sealed class ImagesCommandTests : IDisposable
     public async Task List_MachineWithoutARuntime_TellsWhatTheConfigurationNeeds()
     {
         var config = TemporaryNode.Write(
-            Path.Combine(_node.Paths.Root, "cluster.yaml"),
+            _node.Paths.At("cluster.yaml"),
             """
             apiVersion: cpctl.dev/v1beta1
             kind: ControlPlane
@@ -44,17 +43,15 @@ public sealed class ImagesCommandTests : IDisposable
     public async Task Run_MachineWithoutARuntime_SaysSo(params string[] arguments)
     {
         var run = await RunAsync(arguments);
-        Assert.Equal(4, run.ExitCode);
-        Assert.Contains("container runtime does not answer", run.Error, StringComparison.Ordinal);
+        run.AssertError(4, "container runtime does not answer");
     }
 
     [Fact]
     public async Task List_NeitherConfigurationNorCluster_NamesBothWays()
     {
         var run = await RunAsync("list", "--kubeconfig", "/nonexistent.conf");
-        Assert.Equal(2, run.ExitCode);
-        Assert.Contains("--filename", run.Error, StringComparison.Ordinal);
+        run.AssertError(2, "--filename");
     }
 
-    private Task<CommandRun> RunAsync(params string[] arguments) => CommandRun.OfAsync(_node, new FakeHost(), ["images", .. arguments]);
+    private Task<CommandRun> RunAsync(params string[] arguments) => CommandRun.OfAsync(_node, ["images", .. arguments]);
 }

@@ -1,6 +1,5 @@
 using Cpctl.Api.Contract;
 using Cpctl.Cli.Join;
-using Cpctl.Cli.Terminal;
 
 namespace Cpctl.Cli.Tests.Join;
 
@@ -63,14 +62,7 @@ public sealed class JoinTokenReaderTests : IDisposable
 
     private static Task<string> ReadAsync(string? token, string? file, string input = "")
     {
-        var console = new CliConsole(
-            new StringReader(input),
-            new TerminalWriter(TextWriter.Null),
-            new TerminalWriter(TextWriter.Null),
-            InIsTerminal: false,
-            OutIsTerminal: false,
-            ErrorIsTerminal: false
-        );
+        var console = TestConsole.Silent with { In = new StringReader(input) };
         return JoinTokenReader.ReadAsync(token, file, console, TestContext.Current.CancellationToken);
     }
 

@@ -18,19 +18,17 @@ public sealed class KubeconfigCommandTests : IDisposable
     private readonly SigningCluster _cluster = new();
     private readonly TemporaryNode _node = new();
     private readonly ImpatientTime _time = new(SigningCluster.Now);
-    private readonly StringReader _input = new("");
     private readonly StringWriter _output = new();
     private readonly StringWriter _error = new();
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    private CliConsole Console => new(_input, _output, _error, false, false, false);
+    private CliConsole Console => TestConsole.Of(_output, _error);
 
     public void Dispose()
     {
         _cluster.Dispose();
         _node.Dispose();
-        _input.Dispose();
         _output.Dispose();
         _error.Dispose();
     }
@@ -38,9 +36,9 @@ public sealed class KubeconfigCommandTests : IDisposable
     [Fact]
     public async Task User_File_IsForItsOwnerAloneAndTheNextStepIsTold()
     {
-        var file = Path.Combine(_node.Paths.Root, "jane.conf");
+        var file = _node.Paths.At("jane.conf");
 
-        await IssueAsync(new UserKubeconfigRequest("jane", ["developers"], TimeSpan.FromHours(8)), file);
+        await IssueAsync(Jane("developers"), file);
 
         Assert.Equal(FileModes.Secret, File.GetUnixFileMode(file));
         Assert.Equal("", _output.ToString());
@@ -58,7 +56,7 @@ public sealed class KubeconfigCommandTests : IDisposable
     [Fact]
     public async Task User_ClusterRole_IsToldInPlaceOfTheNextStep()
     {
-        await IssueAsync(new UserKubeconfigRequest("jane", [], TimeSpan.FromHours(8)) { ClusterRole = "view" });
+        await IssueAsync(Jane() with { ClusterRole = "view" });
 
         Assert.StartsWith("apiVersion: v1\nkind: Config\n", _output.ToString(), StringComparison.Ordinal);
         Assert.Matches("clusterrolebinding/cpctl:user:jane:view +all +ClusterRole view +user jane", _error.ToString());
@@ -73,19 +71,17 @@ public sealed class KubeconfigCommandTests : IDisposable
         Assert.Contains("shorter than --ttl 200h", _error.ToString(), StringComparison.Ordinal);
 
         _cluster.BeKubernetes120();
-        await IssueAsync(new UserKubeconfigRequest("jane", [], TimeSpan.FromHours(8)));
+        await IssueAsync(Jane());
         Assert.Contains("longer than --ttl 8h: Kubernetes before 1.22", _error.ToString(), StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task User_FileExists_IsBadInputAndNothingIsIssued()
     {
-        var file = TemporaryNode.Write(Path.Combine(_node.Paths.Root, "jane.conf"), "mine");
+        var file = TemporaryNode.Write(_node.Paths.At("jane.conf"), "mine");
         _cluster.Api.Writes.Clear();
 
-        var refused = await Assert.ThrowsAsync<CpctlException>(() =>
-            IssueAsync(new UserKubeconfigRequest("jane", [], TimeSpan.FromHours(8)), file)
-        );
+        var refused = await Assert.ThrowsAsync<CpctlException>(() => IssueAsync(Jane(), file));
 
         Assert.Equal(ExitCode.BadInput, refused.Code);
         Assert.Equal("mine", File.ReadAllText(file));
@@ -95,7 +91,7 @@ public sealed class KubeconfigCommandTests : IDisposable
     [Fact]
     public async Task Revoke_User_TellsWhatIsLeft()
     {
-        await IssueAsync(new UserKubeconfigRequest("jane", ["developers"], TimeSpan.FromHours(8)) { ClusterRole = "view" });
+        await IssueAsync(Jane("developers") with { ClusterRole = "view" });
         _cluster.Bind("shop", "team", "edit", ("Group", "developers"));
         _output.GetStringBuilder().Clear();
 
@@ -113,7 +109,7 @@ public sealed class KubeconfigCommandTests : IDisposable
     [Fact]
     public async Task List_Issued_IsForPeopleAndPrograms()
     {
-        await IssueAsync(new UserKubeconfigRequest("jane", ["developers", "testers"], TimeSpan.FromHours(8)));
+        await IssueAsync(Jane("developers", "testers"));
         _output.GetStringBuilder().Clear();
 
         await new KubeconfigListHandler(_cluster.Api, Console, _time).RunAsync(OutputFormat.Table, Cancel);
@@ -123,6 +119,9 @@ public sealed class KubeconfigCommandTests : IDisposable
         await new KubeconfigListHandler(_cluster.Api, Console, _time).RunAsync(OutputFormat.Json, Cancel);
         Assert.Equal("2030-01-02T11:04:05Z", (string?)JsonNode.Parse(_output.ToString())!["items"]![0]!["expiresAt"]);
     }
+
+    /// <summary>Asks for eight hours.</summary>
+    private static UserKubeconfigRequest Jane(params string[] groups) => new("jane", groups, TimeSpan.FromHours(8));
 
     private Task<int> IssueAsync(UserKubeconfigRequest user, string? file = null)
     {

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Cli.Tests.Documentation;
 using Cpctl.Cli.Tests.Operator.Growth;
@@ -98,13 +97,10 @@ public sealed class DeclarationTests
             .Value.Select(Declarations.Of)
             .Select(one => $"| `{one.Name}` | {string.Join(", ", one.Reads.DefaultIfEmpty("nothing"))} |\n");
 
-        var expected = WithTable(Repository.Read(Page), "state", "| object | fields | writer | contains |\n|---|---|---|---|", state);
-        expected = WithTable(expected, "reads", "| controller | reads, besides the kinds that it writes |\n|---|---|", reads);
-        if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")
-            File.WriteAllText(Repository.PathOf(Page), expected);
+        Repository.AssertTable(Page, "state", "| object | fields | writer | contains |\n|---|---|---|---|", state);
+        Repository.AssertTable(Page, "reads", "| controller | reads, besides the kinds that it writes |\n|---|---|", reads);
 
-        Assert.Contains("| `status.gate` | `rollout` |", expected, StringComparison.Ordinal);
-        Assert.Equal(expected, Repository.Read(Page));
+        Assert.Contains("| `status.gate` | `rollout` |", Repository.Read(Page), StringComparison.Ordinal);
     }
 
     private static IEnumerable<(string One, string Other, string Part)> Conflicts(ControllerAccessDeclaration[] writers) =>
@@ -132,13 +128,4 @@ public sealed class DeclarationTests
     private static string Fields(ControllerWriteScope part) =>
         string.Join(", ", part.Fields.Select(path => path == ControllerWriteScope.Existence ? path : $"`{path}`").DefaultIfEmpty("all"))
         + (part.Except is null ? "" : $" without `{part.Except}`");
-
-    private static string WithTable(string text, string marker, string head, IEnumerable<string> rows) =>
-        Regex.Replace(
-            text,
-            $"(?<=<!-- {marker} -->\n).*?(?=<!-- end -->)",
-            $"\n{head}\n{string.Concat(rows)}\n",
-            RegexOptions.Singleline,
-            TimeSpan.FromSeconds(5)
-        );
 }

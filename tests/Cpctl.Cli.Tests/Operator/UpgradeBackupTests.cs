@@ -1,7 +1,4 @@
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Etcd.Client;
-using Cpctl.Etcd.Membership;
-using Cpctl.Etcd.Observation;
 using Cpctl.KubeClient;
 using Cpctl.KubeClient.Runtime;
 using Cpctl.NodeLocal;
@@ -13,6 +10,7 @@ using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Revisions;
 using Cpctl.StaticPods.RevisionStorage;
 using Cpctl.StaticPods.Rollouts;
+using Cpctl.TestSupport;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 
@@ -20,7 +18,7 @@ namespace Cpctl.Cli.Tests.Operator;
 
 /// <summary>The controllers of revisions, rollouts and backups together. The test plays the agents of two nodes.</summary>
 [Trait("Category", "Unit")]
-public sealed class UpgradeBackupTests : IDisruptionGateStore
+public sealed class UpgradeBackupTests
 {
     private static readonly string[] Names = ["cp1", "cp2"];
 
@@ -65,6 +63,8 @@ public sealed class UpgradeBackupTests : IDisruptionGateStore
 
     private bool IsHeld => _progress.Step is RolloutStep.Wait { Backup: not null };
 
+    private long HighestTarget => _caches.Nodes.List().Max(node => node.Spec.TargetRevision);
+
     private string Backups =>
         string.Join(
             ", ",
@@ -100,7 +100,7 @@ public sealed class UpgradeBackupTests : IDisruptionGateStore
         Assert.Equal((true, "before-upgrade-2 cp1 Failed, before-upgrade-2 cp2 Assigned"), (IsHeld, Backups));
         await EndBackupAsync(BackupPhases.Failed);
 
-        Assert.Equal((2, 2), (_caches.Nodes.List().Max(node => node.Spec.TargetRevision), _caches.Backups.List().Count));
+        Assert.Equal((2, 2), (HighestTarget, _caches.Backups.List().Count));
         Assert.Single(_api.EventReasons, "UpgradeWithoutBackup");
     }
 
@@ -112,10 +112,10 @@ public sealed class UpgradeBackupTests : IDisruptionGateStore
 
         await PassAsync(TimeSpan.FromMinutes(14));
         Assert.Equal("the rollout waits for the backup before-upgrade-2, for at most 15 minutes", _progress.Step!.Reason);
-        Assert.Equal(1, _caches.Nodes.List().Max(node => node.Spec.TargetRevision));
+        Assert.Equal(1, HighestTarget);
         await PassAsync(TimeSpan.FromMinutes(1));
 
-        Assert.Equal(2, _caches.Nodes.List().Max(node => node.Spec.TargetRevision));
+        Assert.Equal(2, HighestTarget);
         Assert.Single(_api.EventReasons, "UpgradeWithoutBackup");
     }
 
@@ -129,10 +129,7 @@ public sealed class UpgradeBackupTests : IDisruptionGateStore
         Assert.Equal("after-rotation-1767268800 cp1 Pruned", Backups);
 
         rotated["cluster"] = _time.GetUtcNow();
-        var changed = _api.Get(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName);
-        changed.Status!.Rotated = rotated;
-        _api.Put(ResourceTypes.ControlPlanes, changed);
-        await PassAsync(TimeSpan.Zero);
+        await ChangeAsync(cluster => cluster.Status!.Rotated = rotated);
 
         Assert.Matches("^after-rotation-1767269800 cp[12] Assigned$", Backups);
     }
@@ -155,17 +152,8 @@ public sealed class UpgradeBackupTests : IDisruptionGateStore
             spec.Rollout = spec.Rollout with { Paused = what == "paused rollout" };
         });
 
-        Assert.Equal(("", target), (Backups, _caches.Nodes.List().Max(node => node.Spec.TargetRevision)));
+        Assert.Equal(("", target), (Backups, HighestTarget));
     }
-
-    Task<EtcdKeyValue?> IDisruptionGateStore.ReadAsync(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken) =>
-        throw new IOException("this cluster has no etcd");
-
-    Task<bool> IDisruptionGateStore.SwapAsync(byte[] record, long revision, CancellationToken cancellationToken) =>
-        throw new IOException("this cluster has no etcd");
-
-    Task<ClusterView> IDisruptionGateStore.ObserveAsync(IReadOnlyCollection<string> endpoints, CancellationToken cancellationToken) =>
-        Task.FromResult(ClusterView.Unknown("this cluster has no etcd"));
 
     private static void Upgrade(ControlPlane cluster, string what)
     {
@@ -198,6 +186,11 @@ public sealed class UpgradeBackupTests : IDisruptionGateStore
     {
         await ReconcileAsync();
         await PassAsync(TimeSpan.Zero, runs: 1);
+        await ChangeAsync(change);
+    }
+
+    private async Task ChangeAsync(Action<ControlPlane> change)
+    {
         var cluster = _api.Get(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName);
         change(cluster);
         _api.Put(ResourceTypes.ControlPlanes, cluster);
@@ -277,7 +270,7 @@ public sealed class UpgradeBackupTests : IDisruptionGateStore
         using var rollout = new RolloutController(
             _api.For(RolloutController.Declaration),
             new(caches.ControlPlanes, caches.Nodes, caches.RevisionSecrets, caches.Revisions),
-            this,
+            new FakeGateStore(),
             _progress,
             _time,
             NullLogger<RolloutController>.Instance

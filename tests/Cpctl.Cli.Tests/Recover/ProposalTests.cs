@@ -84,9 +84,7 @@ public sealed class ProposalTests : IDisposable
 
         HostCATrustRules.VerifyPromotions(hosts, []);
         HostInventoryBuilder.RequireExamined(hosts);
-        var decision = RecoveryPlanner.Judge(
-            new([.. hosts.Select(host => HostInventoryBuilder.Of(host, null))], [new("b", null, new(Now))])
-        );
+        var decision = JudgeWithoutDisks(hosts, [new("b", null, new(Now))]);
 
         Assert.Null(decision.Refusal);
         Assert.Equal("cp3", Assert.Single(decision.Stopped));
@@ -99,12 +97,7 @@ public sealed class ProposalTests : IDisposable
     {
         RemoteHost[] hosts = [Host("w9", 9, NodeRole.Worker, "begun=bootstrap\n" + Identity("w9")), Host("cp1", 1)];
 
-        var decision = RecoveryPlanner.Judge(
-            new(
-                [.. hosts.Select(host => HostInventoryBuilder.Of(host, null))],
-                [new("own", null, new(Now)) { Host = "w9" }, new("b", null, new(Now))]
-            )
-        );
+        var decision = JudgeWithoutDisks(hosts, [new("own", null, new(Now)) { Host = "w9" }, new("b", null, new(Now))]);
 
         Assert.Equal(("cp1", "b"), (decision.Chosen!.Host, decision.Chosen.Backup!.Location));
     }
@@ -152,7 +145,7 @@ public sealed class ProposalTests : IDisposable
             : minutes is { } age ? Task.FromResult(backup with { LastWrite = new(Now.AddMinutes(age)) })
             : throw new CpctlException(ExitCode.Failed, "it can't be opened", "it is cut short", "Use another."));
 
-        var decision = RecoveryPlanner.Judge(new([HostInventoryBuilder.Of(Host("cp1", 1), null)], found));
+        var decision = JudgeWithoutDisks([Host("cp1", 1)], found);
         Assert.Equal(chosen, decision.Chosen!.Backup!.Location);
         Assert.Equal(decision.Chosen.Backup.LastWrite!.Time, decision.Chosen.Time);
         Assert.DoesNotContain(found, one => one.Location == "oldest");
@@ -183,9 +176,7 @@ public sealed class ProposalTests : IDisposable
         var found = await new BackupSearch(file, new(null, null, null, stale), TimeProvider.System).FindAsync([], null, Cancel);
         var older = new BackupCandidate("older", null, new(Now.AddMinutes(-150)));
 
-        var line = Assert.Single(
-            RecoveryOptionText.Rejected(RecoveryPlanner.Judge(new([HostInventoryBuilder.Of(Host("cp1", 1), null)], [.. found, older])))
-        );
+        var line = Assert.Single(RecoveryOptionText.Rejected(JudgeWithoutDisks([Host("cp1", 1)], [.. found, older])));
 
         Assert.Contains(
             $"of 2026-03-01 12:00:00Z: it is 10m NEWER, but the backup's CA does not have the pin {stale}",
@@ -210,17 +201,17 @@ public sealed class ProposalTests : IDisposable
         Assert.Equal((ExitCode.BadInput, what), (error.Code, error.What));
     }
 
+    private static RecoveryDecision JudgeWithoutDisks(RemoteHost[] hosts, IReadOnlyList<BackupCandidate> backups) =>
+        RecoveryPlanner.Judge(new([.. hosts.Select(host => HostInventoryBuilder.Of(host, null))], backups));
+
     private static string Identity(string name) =>
         $$"""node={"name":"{{name}}","ip":"10.0.0.3","role":"control-plane","clusterId":"{{Guid.Empty}}","endpoint":"lb:6443"}""";
 
-    private static RemoteHost Host(string name, int number, NodeRole role = NodeRole.ControlPlane, string facts = "")
-    {
-        var console = new CliConsole(TextReader.Null, TextWriter.Null, TextWriter.Null, false, false, false);
-        return new(new HostEntry($"10.0.0.{number}", role), new MultiHostProgressDisplay(console, TimeProvider.System))
+    private static RemoteHost Host(string name, int number, NodeRole role = NodeRole.ControlPlane, string facts = "") =>
+        new(new HostEntry($"10.0.0.{number}", role), new MultiHostProgressDisplay(TestConsole.Silent, TimeProvider.System))
         {
             Facts = HostSurveyResult.Parse($"hostname={name}\n{facts}", Now),
         };
-    }
 
     private string At(string name) => Path.Combine(_node.Paths.Root, name);
 

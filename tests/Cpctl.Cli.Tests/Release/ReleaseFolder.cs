@@ -1,4 +1,4 @@
-using System.Diagnostics;
+using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Tests;
 using Cpctl.NodeLocal.Tests.Host;
 
@@ -53,11 +53,8 @@ internal sealed class ReleaseFolder : IDisposable
 
     public async Task MinisignAsync(string line)
     {
-        using var minisign = Process.Start(
-            new ProcessStartInfo("minisign", Arguments(line)) { RedirectStandardOutput = true, UseShellExecute = false }
-        )!;
-        await minisign.WaitForExitAsync(TestContext.Current.CancellationToken);
-        Assert.Equal(0, minisign.ExitCode);
+        var minisign = await ProgramRunResult.RunAsync("minisign", Arguments(line), TestContext.Current.CancellationToken);
+        Assert.True(minisign.ExitCode == 0, minisign.Error);
     }
 
     private string[] Arguments(string line) =>

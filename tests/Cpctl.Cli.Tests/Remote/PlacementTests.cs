@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.CommandLine;
 using System.Text;
 using Cpctl.Api.Contract;
@@ -6,7 +5,6 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Cli.Options;
 using Cpctl.Cli.Remote;
 using Cpctl.Cli.Services;
-using Cpctl.Cli.Terminal;
 using Cpctl.Cli.Tests.Documentation;
 using Cpctl.Cli.Tests.Fuzz;
 using Cpctl.NodeLocal.Tests;
@@ -23,11 +21,8 @@ public sealed class PlacementTests : IDisposable
 
     private readonly TemporaryNode _machine = new();
     private readonly FakeHost _host = new();
-    private readonly ConcurrentQueue<string> _requests = new();
 
-    private static CliConsole Silent => new(TextReader.Null, TextWriter.Null, TextWriter.Null, false, false, false);
-
-    private CliServices Services => new(Silent, TimeProvider.System, _host, _machine.Paths);
+    private CliServices Services => new(TestConsole.Silent, TimeProvider.System, _host, _machine.Paths);
 
     private Dictionary<string, Command> Commands =>
         CommandReference
@@ -141,28 +136,27 @@ public sealed class PlacementTests : IDisposable
     public async Task Command_WithoutTheRightsOrANode_IsRefusedAndCreatesNoPod(string line, int exitCode, string error)
     {
         await using var api = Refusing();
-        _host.Variables["KUBECONFIG"] = Kubeconfig("config", api);
+        _host.Variables["KUBECONFIG"] = api.WriteKubeconfig(_machine.Paths.At("config"));
 
         var run = await CommandRun.OfAsync(_machine, _host, line.Split(' '));
 
-        Assert.True(run.ExitCode == exitCode, run.Error);
-        Assert.Contains(error, run.Error, StringComparison.Ordinal);
+        run.AssertError(exitCode, error);
         if (exitCode == 3)
             Assert.StartsWith($"cluster: {api.Address} (context x)\n", run.Error, StringComparison.Ordinal);
-        Assert.DoesNotContain(_requests, request => request.Contains("/pods", StringComparison.Ordinal));
+        Assert.DoesNotContain(api.Requests, request => request.Contains("/pods", StringComparison.Ordinal));
     }
 
     [Fact]
     public async Task Command_OnANode_IgnoresBothVariables()
     {
         await using var api = Refusing();
-        _host.Variables["KUBECONFIG"] = Kubeconfig("config", api);
+        _host.Variables["KUBECONFIG"] = api.WriteKubeconfig(_machine.Paths.At("config"));
         _host.Variables["CPCTL_CLUSTER_FILE"] = _machine.Paths.At("missing.yaml");
         Directory.CreateDirectory(_machine.Paths.StateDirectory);
 
         var run = await CommandRun.OfAsync(_machine, _host, "archive", "list");
 
-        Assert.Equal((0, 0), (run.ExitCode, _requests.Count));
+        Assert.Equal((0, 0), (run.ExitCode, api.Requests.Count));
     }
 
     [Theory]
@@ -172,21 +166,21 @@ public sealed class PlacementTests : IDisposable
     public async Task Command_WithTheClustersFile_UsesTheKubeconfigBesideIt_UnlessAWriteIsInDoubt(string line, string variable, int code)
     {
         await using var api = Refusing();
-        Kubeconfig("cluster.kubeconfig", api);
+        api.WriteKubeconfig(_machine.Paths.At("cluster.kubeconfig"));
         _host.Variables["KUBECONFIG"] = _machine.Paths.At(variable);
         _host.Variables["CPCTL_CLUSTER_FILE"] = _machine.Paths.At("cluster.yaml");
 
         var run = await CommandRun.OfAsync(_machine, _host, line.Split(' '));
 
         Assert.True(run.ExitCode == code, run.Error);
-        Assert.Equal(code == 2, _requests.IsEmpty);
+        Assert.Equal(code == 2, api.Requests.IsEmpty);
     }
 
     [Fact]
     public async Task Status_TheApiDoesNotServe_TurnsToTheHostsOfTheFile()
     {
         await using var api = new DamagedApi(_ => (503, """{"kind": "Status", "code": 503}"""u8.ToArray()));
-        Kubeconfig("cluster.kubeconfig", api);
+        api.WriteKubeconfig(_machine.Paths.At("cluster.kubeconfig"));
 
         // cpctl refuses this address before it starts ssh.
         var hosts = $"{{apiVersion: {CpctlApiGroup.Current}, kind: Hosts, spec: {{hosts: [{{address: 'a;b', role: control-plane}}]}}}}";
@@ -208,10 +202,10 @@ public sealed class PlacementTests : IDisposable
         await using var api = new DamagedApi(path =>
             path.Contains("/nodes?", StringComparison.Ordinal) ? Listing(nodes)
             : path.Contains("/pods?", StringComparison.Ordinal) ? Listing(pod)
-            : (404, """{"kind": "Status", "reason": "NotFound", "code": 404}"""u8.ToArray())
+            : DamagedApi.NotFound
         );
 
-        var run = await CommandRun.OfAsync(_machine, _host, "eject", "--kubeconfig", Kubeconfig("config", api));
+        var run = await CommandRun.OfAsync(_machine, _host, "eject", "--kubeconfig", api.WriteKubeconfig(_machine.Paths.At("config")));
 
         Assert.Contains($"the command can't run on {node}", run.Error, StringComparison.Ordinal);
 
@@ -254,20 +248,5 @@ public sealed class PlacementTests : IDisposable
             },
         };
 
-    private DamagedApi Refusing() =>
-        new(request =>
-        {
-            _requests.Enqueue(request);
-            return (403, Forbidden);
-        });
-
-    private string Kubeconfig(string name, DamagedApi api) =>
-        TemporaryNode.Write(
-            _machine.Paths.At(name),
-            $$"""
-            current-context: x
-            contexts: [{name: x, context: {cluster: c} }]
-            clusters: [{name: c, cluster: {server: "{{api.Address}}"} }]
-            """
-        );
+    private static DamagedApi Refusing() => new(_ => (403, Forbidden));
 }

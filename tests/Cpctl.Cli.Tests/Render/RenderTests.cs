@@ -1,7 +1,6 @@
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Tests;
-using Cpctl.NodeLocal.Tests.Host;
 
 namespace Cpctl.Cli.Tests.Render;
 
@@ -9,7 +8,6 @@ namespace Cpctl.Cli.Tests.Render;
 public sealed class RenderTests : IDisposable
 {
     private readonly TemporaryNode _node = new();
-    private readonly FakeHost _host = new();
 
     public void Dispose() => _node.Dispose();
 
@@ -82,22 +80,21 @@ public sealed class RenderTests : IDisposable
     public async Task Render_DirectoryInUse_IsBadInput()
     {
         var rendered = await RenderAsync();
-        var again = await CommandRun.OfAsync(_node, _host, "render", "--config", Config(), "--output", rendered.Root);
-        Assert.Equal(2, again.ExitCode);
-        Assert.Contains("not empty", again.Error, StringComparison.Ordinal);
+        var again = await CommandRun.OfAsync(_node, "render", "--config", Config(), "--output", rendered.Root);
+        again.AssertError(2, "not empty");
     }
 
     private async Task<NodePaths> RenderAsync(string name = "out")
     {
         var output = Path.Combine(_node.Paths.Root, name);
-        var run = await CommandRun.OfAsync(_node, _host, "render", "--config", Config(), "--output", output);
+        var run = await CommandRun.OfAsync(_node, "render", "--config", Config(), "--output", output);
         Assert.True(run.ExitCode == 0, run.Error);
         return new NodePaths(output);
     }
 
     private string Config() =>
         TemporaryNode.Write(
-            Path.Combine(_node.Paths.Root, "cluster.yaml"),
+            _node.Paths.At("cluster.yaml"),
             "apiVersion: cpctl.dev/v1beta1\nkind: ControlPlane\nmetadata: {name: cluster}\nspec: {version: v1.20.2, images: {cpctl: local/cpctl:1}}\n"
         );
 }

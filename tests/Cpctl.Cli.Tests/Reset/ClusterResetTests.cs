@@ -2,7 +2,6 @@ using System.Text;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Cli.Progress;
-using Cpctl.Cli.Terminal;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Tests;
 using Cpctl.Pki.Signers;
@@ -89,8 +88,8 @@ public sealed class ClusterResetTests : IDisposable
             "bare" => authorities,
             _ => $"begun=join\n{authorities}",
         };
-        var console = new CliConsole(TextReader.Null, TextWriter.Null, TextWriter.Null, false, false, false);
-        var host = new RemoteHost(new HostEntry(state, NodeRole.ControlPlane), new MultiHostProgressDisplay(console, TimeProvider.System));
+        var progress = new MultiHostProgressDisplay(TestConsole.Silent, TimeProvider.System);
+        var host = new RemoteHost(new HostEntry(state, NodeRole.ControlPlane), progress);
         if (state == "silent")
             host.Fail(new CpctlException(ExitCode.Unreachable, "no answer", "it is off", "Switch it on."));
         else

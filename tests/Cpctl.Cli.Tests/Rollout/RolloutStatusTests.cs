@@ -11,6 +11,8 @@ public sealed class RolloutStatusTests : IDisposable
 {
     private readonly SimulatedRollout _simulation = new();
 
+    private RolloutStatusHandler Handler => new(_simulation.Api, _simulation.Console, _simulation.Time);
+
     public void Dispose() => _simulation.Dispose();
 
     [Fact]
@@ -62,8 +64,7 @@ public sealed class RolloutStatusTests : IDisposable
         int exitCode
     )
     {
-        _simulation.Put("AsExpected", "False", "every node runs revision 5", latest: 5);
-        _simulation.PutNode("cp1", target: 5, runs: 5);
+        PutCompleteRollout();
         var cluster = _simulation.ControlPlane;
         cluster.Status!.Conditions =
         [
@@ -186,22 +187,12 @@ public sealed class RolloutStatusTests : IDisposable
     {
         _simulation.Put("RollingOut", "True", "0 of 1 nodes run revision 5", latest: 5);
         _simulation.PutNode("cp1", target: 5, runs: 4);
-        var watching = new RolloutStatusHandler(_simulation.Api, _simulation.Console, _simulation.Time).WatchAsync(
-            OutputFormat.Table,
-            null,
-            TestContext.Current.CancellationToken
-        );
+        var watching = WatchAsync();
         _simulation.Time.Advance(TimeSpan.FromSeconds(1));
         _simulation.Time.Advance(TimeSpan.FromSeconds(1));
-        _simulation.Put("AsExpected", "False", "every node runs revision 5", latest: 5);
-        _simulation.PutNode("cp1", target: 5, runs: 5);
-        while (!watching.IsCompleted)
-        {
-            _simulation.Time.Advance(TimeSpan.FromSeconds(1));
-            await Task.Yield();
-        }
+        PutCompleteRollout();
 
-        Assert.Equal(0, await watching);
+        Assert.Equal(0, await _simulation.PassAsync(watching));
         Assert.Equal(
             ["revision 5: rolling out: 0 of 1 nodes run revision 5", "revision 5: complete: every node runs revision 5"],
             _simulation.Error.ToString().Split('\n', StringSplitOptions.RemoveEmptyEntries)
@@ -215,11 +206,7 @@ public sealed class RolloutStatusTests : IDisposable
     {
         _simulation.Put(reason, "False", "so it is", latest: 5, paused: reason == "Paused");
 
-        var code = await new RolloutStatusHandler(_simulation.Api, _simulation.Console, _simulation.Time).WatchAsync(
-            OutputFormat.Table,
-            null,
-            TestContext.Current.CancellationToken
-        );
+        var code = await WatchAsync();
 
         Assert.Equal(1, code);
         Assert.Contains(phase, _simulation.Error.ToString(), StringComparison.Ordinal);
@@ -230,24 +217,16 @@ public sealed class RolloutStatusTests : IDisposable
     {
         _simulation.Put("RollingOut", "True", "slow", latest: 5);
 
-        Assert.Equal(
-            1,
-            await new RolloutStatusHandler(_simulation.Api, _simulation.Console, _simulation.Time).WatchAsync(
-                OutputFormat.Table,
-                TimeSpan.Zero,
-                TestContext.Current.CancellationToken
-            )
-        );
+        Assert.Equal(1, await WatchAsync(TimeSpan.Zero));
     }
 
     [Fact]
     public async Task Show_NobodyRenewsTheStatus_IsStalledAndExitsWith1()
     {
-        _simulation.Put("AsExpected", "False", "every node runs revision 5", latest: 5);
-        _simulation.PutNode("cp1", target: 5, runs: 5);
+        PutCompleteRollout();
         _simulation.Time.Advance(TimeSpan.FromSeconds(20));
 
-        Assert.Equal(1, await PassAsync(ShowAsync(OutputFormat.Json)));
+        Assert.Equal(1, await _simulation.PassAsync(ShowAsync(OutputFormat.Json)));
 
         Assert.Equal("stalled", (string?)_simulation.Json["phase"]);
         Assert.Contains(
@@ -264,7 +243,7 @@ public sealed class RolloutStatusTests : IDisposable
         _simulation.PutNode("cp1", target: 5, runs: 5);
         _simulation.Time.Advance(TimeSpan.FromSeconds(30));
 
-        Assert.Equal(1, await PassAsync(ShowAsync(OutputFormat.Json)));
+        Assert.Equal(1, await _simulation.PassAsync(ShowAsync(OutputFormat.Json)));
 
         Assert.Equal(("stalled", ""), ((string?)_simulation.Json["phase"], _simulation.Error.ToString()));
     }
@@ -273,19 +252,16 @@ public sealed class RolloutStatusTests : IDisposable
     [Fact]
     public async Task Show_AWebhookRefusesEveryWrite_NamesItAndWhatToDo()
     {
-        _simulation.Put("AsExpected", "False", "every node runs revision 5", latest: 5);
-        _simulation.PutNode("cp1", target: 5, runs: 5);
+        PutCompleteRollout();
         _simulation.Time.Advance(TimeSpan.FromSeconds(20));
-        _simulation.Api.Refuse = (verb, _) =>
-            verb is "get" or "list"
-                ? null
-                : new KubernetesApiException(
-                    HttpStatusCode.InternalServerError,
-                    "InternalError",
-                    "Internal error occurred: failed calling webhook \"all.example.com\": failed to call webhook: Post \"https://all.default.svc:443/\": connection refused"
-                );
+        RefuseWrites(
+            HttpStatusCode.InternalServerError,
+            "InternalError",
+            "Internal error occurred: failed calling webhook \"all.example.com\": failed to call webhook: "
+                + "Post \"https://all.default.svc:443/\": connection refused"
+        );
 
-        Assert.Equal(1, await PassAsync(ShowAsync(OutputFormat.Json)));
+        Assert.Equal(1, await _simulation.PassAsync(ShowAsync(OutputFormat.Json)));
 
         var reason = (string?)_simulation.Json["reason"];
         Assert.Contains(
@@ -300,19 +276,15 @@ public sealed class RolloutStatusTests : IDisposable
     [Fact]
     public async Task Show_NobodyRenewsAndThisUserMayNotWrite_BlamesNoRights()
     {
-        _simulation.Put("AsExpected", "False", "every node runs revision 5", latest: 5);
-        _simulation.PutNode("cp1", target: 5, runs: 5);
+        PutCompleteRollout();
         _simulation.Time.Advance(TimeSpan.FromSeconds(20));
-        _simulation.Api.Refuse = (verb, _) =>
-            verb is "get" or "list"
-                ? null
-                : new KubernetesApiException(
-                    HttpStatusCode.Forbidden,
-                    "Forbidden",
-                    "controlplanes.cpctl.dev \"cluster\" is forbidden: User \"viewer\" cannot patch resource \"controlplanes/status\""
-                );
+        RefuseWrites(
+            HttpStatusCode.Forbidden,
+            "Forbidden",
+            "controlplanes.cpctl.dev \"cluster\" is forbidden: User \"viewer\" cannot patch resource \"controlplanes/status\""
+        );
 
-        Assert.Equal(1, await PassAsync(ShowAsync(OutputFormat.Json)));
+        Assert.Equal(1, await _simulation.PassAsync(ShowAsync(OutputFormat.Json)));
 
         Assert.DoesNotContain("refused", (string?)_simulation.Json["reason"], StringComparison.Ordinal);
     }
@@ -328,21 +300,16 @@ public sealed class RolloutStatusTests : IDisposable
         _simulation.Time.Advance(TimeSpan.FromSeconds(1));
         PutRenewed(seconds);
 
-        Assert.Equal(0, await PassAsync(showing));
+        Assert.Equal(0, await _simulation.PassAsync(showing));
         Assert.Equal("complete", (string?)_simulation.Json["phase"]);
     }
 
     [Fact]
     public async Task Watch_CompleteByAnOperatorThatIsGone_EndsOnlyWhenAnotherSaysSo()
     {
-        _simulation.Put("AsExpected", "False", "every node runs revision 5", latest: 5);
-        _simulation.PutNode("cp1", target: 5, runs: 5);
+        PutCompleteRollout();
         _simulation.Time.Advance(TimeSpan.FromMinutes(1));
-        var watching = new RolloutStatusHandler(_simulation.Api, _simulation.Console, _simulation.Time).WatchAsync(
-            OutputFormat.Table,
-            null,
-            TestContext.Current.CancellationToken
-        );
+        var watching = WatchAsync();
         for (var i = 0; i < 40; i++)
         {
             _simulation.Time.Advance(TimeSpan.FromSeconds(1));
@@ -353,8 +320,17 @@ public sealed class RolloutStatusTests : IDisposable
         Assert.Contains("no operator works", _simulation.Error.ToString(), StringComparison.Ordinal);
         _simulation.Put("AsExpected", "False", "every node runs revision 5", latest: 5);
 
-        Assert.Equal(0, await PassAsync(watching));
+        Assert.Equal(0, await _simulation.PassAsync(watching));
     }
+
+    private void PutCompleteRollout()
+    {
+        _simulation.Put("AsExpected", "False", "every node runs revision 5", latest: 5);
+        _simulation.PutNode("cp1", target: 5, runs: 5);
+    }
+
+    private void RefuseWrites(HttpStatusCode status, string reason, string message) =>
+        _simulation.Api.Refuse = (verb, _) => verb is "get" or "list" ? null : new KubernetesApiException(status, reason, message);
 
     private void PutRenewed(int seconds)
     {
@@ -364,20 +340,9 @@ public sealed class RolloutStatusTests : IDisposable
         _simulation.Api.Put(ResourceTypes.ControlPlanes, controlPlane);
     }
 
-    private async Task<int> PassAsync(Task<int> command)
-    {
-        while (!command.IsCompleted)
-        {
-            _simulation.Time.Advance(TimeSpan.FromSeconds(1));
-            await Task.Yield();
-        }
-
-        return await command;
-    }
-
     private Task<int> ShowAsync(OutputFormat format = OutputFormat.Table) =>
-        new RolloutStatusHandler(_simulation.Api, _simulation.Console, _simulation.Time).ShowAsync(
-            format,
-            TestContext.Current.CancellationToken
-        );
+        Handler.ShowAsync(format, TestContext.Current.CancellationToken);
+
+    private Task<int> WatchAsync(TimeSpan? timeout = null) =>
+        Handler.WatchAsync(OutputFormat.Table, timeout, TestContext.Current.CancellationToken);
 }

@@ -8,6 +8,8 @@ public sealed class RolloutWritesTests : IDisposable
 {
     private readonly SimulatedRollout _simulation = new();
 
+    private RolloutPauseResumeHandler Handler => new(_simulation.Api, _simulation.Console, _simulation.Time);
+
     public void Dispose() => _simulation.Dispose();
 
     [Theory]
@@ -94,26 +96,12 @@ public sealed class RolloutWritesTests : IDisposable
     private ControlPlaneNode Node(string name) => _simulation.Api.Get(ResourceTypes.ControlPlaneNodes, null, name);
 
     private Task<int> PauseAsync(bool paused, bool dryRun = false) =>
-        new RolloutPauseResumeHandler(_simulation.Api, _simulation.Console, _simulation.Time).PauseAsync(
-            paused,
-            dryRun,
-            TestContext.Current.CancellationToken
-        );
+        Handler.PauseAsync(paused, dryRun, TestContext.Current.CancellationToken);
 
     /// <summary>Runs `cpctl rollout retry` with agents that never answer, advancing the clock until the command stops waiting.</summary>
     private async Task<int> RetryAsync(bool dryRun = false)
     {
         _simulation.Put("RollingOut", "True", "", latest: 5);
-        var retrying = new RolloutPauseResumeHandler(_simulation.Api, _simulation.Console, _simulation.Time).RetryAsync(
-            dryRun,
-            TestContext.Current.CancellationToken
-        );
-        while (!retrying.IsCompleted)
-        {
-            _simulation.Time.Advance(TimeSpan.FromSeconds(1));
-            await Task.Yield();
-        }
-
-        return await retrying;
+        return await _simulation.PassAsync(Handler.RetryAsync(dryRun, TestContext.Current.CancellationToken));
     }
 }

@@ -11,9 +11,7 @@ namespace Cpctl.Cli.Tests.Rollout;
 /// <summary>A cluster of objects, and a console that remembers what was written.</summary>
 internal sealed class SimulatedRollout : IDisposable
 {
-    private readonly StringReader _input = new("");
-
-    public SimulatedRollout() => Console = new CliConsole(_input, Output, Error, false, false, false);
+    public SimulatedRollout() => Console = TestConsole.Of(Output, Error);
 
     public FakeKubernetes Api { get; } = new();
 
@@ -112,9 +110,20 @@ internal sealed class SimulatedRollout : IDisposable
         return revision;
     }
 
+    /// <summary>Advances the clock until a command has ended, and returns its exit code.</summary>
+    public async Task<int> PassAsync(Task<int> command)
+    {
+        while (!command.IsCompleted)
+        {
+            Time.Advance(TimeSpan.FromSeconds(1));
+            await Task.Yield();
+        }
+
+        return await command;
+    }
+
     public void Dispose()
     {
-        _input.Dispose();
         Output.Dispose();
         Error.Dispose();
     }

@@ -13,26 +13,19 @@ public sealed class StatusReportWriterTests
     [Fact]
     public void Write_OfACluster_NamesSourceNodesAndMembers()
     {
-        using var output = new StringWriter();
-        using var terminal = new TerminalWriter(output);
-        StatusReportWriter.Write(terminal, StatusReportBuilder.OfCluster(ReportedControlPlane(), [ReportedCluster.Node("cp1")], Now));
+        var text = Write(ReportedControlPlane());
         Assert.StartsWith(
             "source: the API server\ncluster: kubernetes at lb:6443, Kubernetes v1.20.2, revision 3\nhealth: healthy\n",
-            output.ToString(),
+            text,
             StringComparison.Ordinal
         );
-        Assert.Contains(
-            "cp1    control-plane   10.0.0.1   yes     3          3        leader   1/1",
-            output.ToString(),
-            StringComparison.Ordinal
-        );
-        Assert.Contains("ETCD MEMBER", output.ToString(), StringComparison.Ordinal);
+        Assert.Contains("cp1    control-plane   10.0.0.1   yes     3          3        leader   1/1", text, StringComparison.Ordinal);
+        Assert.Contains("ETCD MEMBER", text, StringComparison.Ordinal);
     }
 
     [Fact]
     public void Write_NoticeAndLatency_AreShownOnAHealthyCluster()
     {
-        using var output = new StringWriter();
         var cluster = ReportedControlPlane();
         cluster.Status!.Notices = [new() { Reason = "NoBackups", Message = "no backups are scheduled" }];
         cluster.Status.Etcd!.Latency = new()
@@ -48,16 +41,14 @@ public sealed class StatusReportWriterTests
                 },
             ],
         };
-        using var terminal = new TerminalWriter(output);
-        StatusReportWriter.Write(terminal, StatusReportBuilder.OfCluster(cluster, [ReportedCluster.Node("cp1")], Now));
-        Assert.Contains("health: healthy\nnotice: no backups are scheduled\n", output.ToString(), StringComparison.Ordinal);
-        Assert.Contains("203 ms (slow)", output.ToString(), StringComparison.Ordinal);
+        var text = Write(cluster);
+        Assert.Contains("health: healthy\nnotice: no backups are scheduled\n", text, StringComparison.Ordinal);
+        Assert.Contains("203 ms (slow)", text, StringComparison.Ordinal);
     }
 
     [Fact]
     public void Write_GrantIsHeld_NamesTheHolderAndWhoWaits()
     {
-        using var output = new StringWriter();
         var cluster = ReportedControlPlane();
         cluster.Status!.Gate = new()
         {
@@ -72,11 +63,10 @@ public sealed class StatusReportWriterTests
                 },
             ],
         };
-        using var terminal = new TerminalWriter(output);
-        StatusReportWriter.Write(terminal, StatusReportBuilder.OfCluster(cluster, [ReportedCluster.Node("cp1")], Now));
+        var text = Write(cluster);
         Assert.Contains(
             "gate: cp2 holds the grant for a reboot\n  - cp1 waits with revision 5: cp2 is first\n",
-            output.ToString(),
+            text,
             StringComparison.Ordinal
         );
     }
@@ -84,18 +74,15 @@ public sealed class StatusReportWriterTests
     [Fact]
     public void Write_EditWithoutRevision_SaysThatTheRestIsAboutTheOneBefore()
     {
-        using var output = new StringWriter();
         var cluster = ReportedControlPlane();
         cluster.Metadata.Generation = 2;
-        using var terminal = new TerminalWriter(output);
-        StatusReportWriter.Write(terminal, StatusReportBuilder.OfCluster(cluster, [ReportedCluster.Node("cp1")], Now));
-        Assert.Contains("revision 3; generation 2 of the spec has no revision yet\n", output.ToString(), StringComparison.Ordinal);
+        var text = Write(cluster);
+        Assert.Contains("revision 3; generation 2 of the spec has no revision yet\n", text, StringComparison.Ordinal);
     }
 
     [Fact]
     public void Write_DuringATrial_NamesTheReleaseThatServes()
     {
-        using var output = new StringWriter();
         var cluster = ReportedControlPlane();
         cluster.Status!.Upgrade = new()
         {
@@ -107,8 +94,15 @@ public sealed class StatusReportWriterTests
                 Phase = TrialPhases.Running,
             },
         };
+        var text = Write(cluster);
+        Assert.Contains("Kubernetes v1.21.3 emulating 1.20, revision 3", text, StringComparison.Ordinal);
+    }
+
+    private static string Write(ControlPlane cluster)
+    {
+        using var output = new StringWriter();
         using var terminal = new TerminalWriter(output);
         StatusReportWriter.Write(terminal, StatusReportBuilder.OfCluster(cluster, [ReportedCluster.Node("cp1")], Now));
-        Assert.Contains("Kubernetes v1.21.3 emulating 1.20, revision 3", output.ToString(), StringComparison.Ordinal);
+        return output.ToString();
     }
 }

@@ -2,7 +2,6 @@ using System.Formats.Tar;
 using System.IO.Compression;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Tests;
-using Cpctl.NodeLocal.Tests.Host;
 
 namespace Cpctl.Cli.Tests.Support;
 
@@ -92,8 +91,7 @@ public sealed class SupportCommandTests : IDisposable
     {
         var run = await RunAsync("-o", Target);
 
-        Assert.Equal(4, run.ExitCode);
-        Assert.Contains("--kubeconfig", run.Error, StringComparison.Ordinal);
+        run.AssertError(4, "--kubeconfig");
         Assert.False(File.Exists(Target));
     }
 
@@ -145,5 +143,5 @@ public sealed class SupportCommandTests : IDisposable
         return entries;
     }
 
-    private Task<CommandRun> RunAsync(params string[] arguments) => CommandRun.OfAsync(_node, new FakeHost(), ["support", .. arguments]);
+    private Task<CommandRun> RunAsync(params string[] arguments) => CommandRun.OfAsync(_node, ["support", .. arguments]);
 }

@@ -19,7 +19,6 @@ public sealed class CliErrorWriterTests
     public void Table_Rows_AreAlignedAndEmptyCellsShown()
     {
         using var output = new StringWriter();
-        using var terminal = new TerminalWriter(output);
         var table = new TextTable("NAME", "VALUE", "LAST");
         table.Add("a", null, "x");
         table.Add("longer", "1", "");

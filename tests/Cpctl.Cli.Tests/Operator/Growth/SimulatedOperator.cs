@@ -3,7 +3,6 @@ using System.Text.Json;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Cli.Operator;
 using Cpctl.Cli.Services;
-using Cpctl.Cli.Terminal;
 using Cpctl.Cluster.Status;
 using Cpctl.KubeClient.Http;
 using Cpctl.KubeClient.Runtime;
@@ -110,8 +109,7 @@ internal sealed class SimulatedOperator : IDisposable
     private void Run(Func<IController, bool> runs)
     {
         var loggers = NullLoggerFactory.Instance;
-        var console = new CliConsole(TextReader.Null, TextWriter.Null, TextWriter.Null, false, false, false);
-        var services = new CliServices(console, _time, new FakeHost(), _node.Paths);
+        var services = new CliServices(TestConsole.Silent, _time, new FakeHost(), _node.Paths);
         var state = new OperatorProblemTracker(_identity.Name, _time);
         var metrics = new OperatorMetrics(() => true, _time);
         var composition = new OperatorControllerFactory(
