@@ -148,13 +148,7 @@ public sealed class BackupDownloaderTests : IDisposable, IHostProgress
     private async Task<SshSession> OpenAsync(string node)
     {
         var home = Directory.CreateDirectory(At(node)).FullName;
-        await TestScript.WriteAsync(Path.Combine(home, "sudo"), "shift; exec \"$@\"");
-        await TestScript.WriteAsync(Path.Combine(home, "ssh"), $"PATH={home}:$PATH exec sh 7<{home}");
-        return await SshSession.OpenAsync(
-            new SshTarget(node),
-            new SshOptions { Program = Path.Combine(home, "ssh") },
-            TimeProvider.System,
-            Cancel
-        );
+        var options = await TestScript.WriteSshAsync(home, $"PATH={home}:$PATH exec sh 7<{home}");
+        return await SshSession.OpenAsync(new SshTarget(node), options, TimeProvider.System, Cancel);
     }
 }

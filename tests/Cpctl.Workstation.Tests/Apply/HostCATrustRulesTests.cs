@@ -53,17 +53,8 @@ public sealed class HostCATrustRulesTests : IDisposable
         var files = Files(shows.StartsWith("another CA", StringComparison.Ordinal) ? Other : Ours, "w1");
         if (shows == "a worker's identity")
         {
-            DemotedNodeCredentialCleaner.Issue(
-                Ours,
-                Settings,
-                Identity("w1") with
-                {
-                    Role = NodeRole.Worker,
-                },
-                "uid",
-                files,
-                TimeProvider.System
-            );
+            var demoted = Identity("w1") with { Role = NodeRole.Worker };
+            DemotedNodeCredentialCleaner.Issue(Ours, Settings, demoted, "uid", files, TimeProvider.System);
         }
         var facts = shows switch
         {

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
@@ -19,6 +20,7 @@ namespace Cpctl.Workstation.Tests.Apply;
 public sealed class HostDecisionTests
 {
     private static readonly ControlPlaneSpec Spec = new() { ControlPlaneEndpoint = "lb:6443" };
+    private static readonly RolloutReport Complete = new(2, RolloutPhase.Complete, "", Paused: false, []);
 
     [Fact]
     public void Fleet_ANodeOfAClusterAtAnotherEndpoint_StopsTheCommand()
@@ -63,10 +65,9 @@ public sealed class HostDecisionTests
     [InlineData(null, RolloutPhase.Complete)]
     public void Rollout_AKubeletWasStaged_IsCompleteOnlyWhenEveryNodeRunsIt(string? second, RolloutPhase expected)
     {
-        var complete = new RolloutReport(2, RolloutPhase.Complete, "", Paused: false, []);
         NodeInfo[] staged = [Voter(1) with { Kubelet = "v1.34.3" }, Voter(2) with { Kubelet = second }];
 
-        Assert.Equal(expected, ClusterSpecApplier.WithKubelets(complete, staged, "v1.34.3").Phase);
+        Assert.Equal(expected, ClusterSpecApplier.WithKubelets(Complete, staged, "v1.34.3").Phase);
     }
 
     [Theory]
@@ -77,10 +78,9 @@ public sealed class HostDecisionTests
     [InlineData("v1.33.4", TrialPhases.Undone, null)]
     public void Rollout_OfATrial_EndsWhenItRunsOrIsUndone(string wanted, string phase, RolloutPhase? expected)
     {
-        var complete = new RolloutReport(2, RolloutPhase.Complete, "", Paused: false, []);
         var trial = new UpgradeTrialStatus { Version = "v1.34.3", Phase = phase };
 
-        Assert.Equal(expected, ClusterSpecApplier.WithTrial(complete, trial, wanted)?.Phase);
+        Assert.Equal(expected, ClusterSpecApplier.WithTrial(Complete, trial, wanted)?.Phase);
     }
 
     [Theory]
@@ -276,10 +276,10 @@ public sealed class HostDecisionTests
     [Fact]
     public void File_NamesABucket_ReplacesTheDirectoryOfANewCluster()
     {
-        var written = Yaml.Read("backup: {destination: {s3: {bucket: b}}}")!.AsObject();
+        var written = Fields("backup: {destination: {s3: {bucket: b}}}");
         ClusterFileApplier.DropAlternatives(written);
 
-        var merged = KubectlApplyPrediction.Merge(Yaml.Read("backup: {destination: {directory: /srv}}")!.AsObject(), written, null);
+        var merged = KubectlApplyPrediction.Merge(Fields("backup: {destination: {directory: /srv}}"), written, null);
 
         Assert.Equal("""{"s3":{"bucket":"b"}}""", merged["backup"]!["destination"]!.ToJsonString());
     }
@@ -287,10 +287,10 @@ public sealed class HostDecisionTests
     [Fact]
     public void ConfigMap_LosesAKey_IsPreviewedWithoutIt()
     {
-        var stored = ClusterFileApplier.WithItsKeysNoted(Yaml.Read("{metadata: {name: m}, data: {a: x, b: z}}")!.AsObject());
+        var stored = ClusterFileApplier.WithItsKeysNoted(Fields("{metadata: {name: m}, data: {a: x, b: z}}"));
         var last = StrictJson.Parse((string)stored["metadata"]!["annotations"]![KubectlApplyPrediction.LastAppliedAnnotation]!)!.AsObject();
 
-        var merged = KubectlApplyPrediction.Merge(stored, Yaml.Read("{metadata: {name: m}, data: {a: x}}")!.AsObject(), last);
+        var merged = KubectlApplyPrediction.Merge(stored, Fields("{metadata: {name: m}, data: {a: x}}"), last);
 
         Assert.Equal("""{"a":"x"}""", merged["data"]!.ToJsonString());
     }
@@ -299,9 +299,7 @@ public sealed class HostDecisionTests
     public void Patch_AFieldThatLeftTheFile_IsRemoved() =>
         Assert.Equal(
             """{"a":{"b":2,"c":null},"d":null}""",
-            KubectlApplyPrediction
-                .Patch(Yaml.Read("a: {b: 2}")!.AsObject(), Yaml.Read("{a: {b: 1, c: 1}, d: 1}")!.AsObject())
-                .ToJsonString()
+            KubectlApplyPrediction.Patch(Fields("a: {b: 2}"), Fields("{a: {b: 1, c: 1}, d: 1}")).ToJsonString()
         );
 
     [Theory]
@@ -316,6 +314,8 @@ public sealed class HostDecisionTests
 
         Assert.Matches(pattern, HostCompatibility.AddressWarning(host) ?? "");
     }
+
+    private static JsonObject Fields(string yaml) => Yaml.Read(yaml)!.AsObject();
 
     private static NodeInfo Voter(int number, bool isHealthy = true) => new($"cp{number}", $"10.0.0.{number}", true, true, isHealthy);
 

@@ -1,5 +1,3 @@
-using System.Net;
-using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text;
 using Cpctl.Api.Contract;
@@ -7,6 +5,7 @@ using Cpctl.Api.Contract.Configuration;
 using Cpctl.Cluster.Manifests;
 using Cpctl.Etcd.Tests.Real;
 using Cpctl.NodeLocal.Tests;
+using Cpctl.TestSupport;
 using Cpctl.Workstation.Files;
 using Cpctl.Workstation.Tests.Ssh;
 
@@ -46,12 +45,12 @@ public sealed class ManifestSourceTests : IDisposable
     public void Dispose() => _folder.Delete(recursive: true);
 
     [Fact]
-    public async Task ReadObjectsAsync_UrlWithItsChecksum_BecomesASet() => Assert.Equal(Manifest, await DownloadAsync("200 OK", Manifest));
+    public async Task ReadObjectsAsync_UrlWithItsChecksum_BecomesASet() => Assert.Equal(Manifest, await DownloadAsync(200, Manifest));
 
     [Theory]
-    [InlineData("200 OK", ExitCode.BadInput, "has the sha256 ")]
-    [InlineData("404 Not Found", ExitCode.Unreachable, "404")]
-    public async Task ReadObjectsAsync_AnotherAnswer_IsRefused(string status, ExitCode code, string why)
+    [InlineData(200, ExitCode.BadInput, "has the sha256 ")]
+    [InlineData(404, ExitCode.Unreachable, "404")]
+    public async Task ReadObjectsAsync_AnotherAnswer_IsRefused(int status, ExitCode code, string why)
     {
         var error = await Assert.ThrowsAsync<CpctlException>(() => DownloadAsync(status, $"{Manifest}\n"));
 
@@ -140,20 +139,10 @@ public sealed class ManifestSourceTests : IDisposable
         return await ReadAsync("chart: a, repo: 'https://charts.example.org', version: 1.2.3, namespace: edge, values: values.yaml");
     }
 
-    private async Task<string> DownloadAsync(string status, string body)
+    private async Task<string> DownloadAsync(int status, string body)
     {
-        using var server = new TcpListener(IPAddress.Loopback, 0);
-        server.Start();
-        var reading = ReadAsync($"url: 'http://{server.LocalEndpoint}/a.yaml', sha256: '{Digest}'");
-        var accepting = server.AcceptTcpClientAsync(Cancel).AsTask();
-        if (await Task.WhenAny(accepting, reading) == reading)
-            return await reading;
-
-        using var client = await accepting;
-        await client.GetStream().ReadExactlyAsync(new byte[1], Cancel);
-        var answer = $"HTTP/1.1 {status}\r\nContent-Length: {body.Length}\r\n\r\n{body}";
-        await client.GetStream().WriteAsync(Encoding.UTF8.GetBytes(answer), Cancel);
-        return await reading;
+        using var server = new TestServer(_ => TestServer.Response(status, body));
+        return await ReadAsync($"url: 'http://{server.Host}/a.yaml', sha256: '{Digest}'");
     }
 
     /// <summary>Returns the text of the set net.</summary>

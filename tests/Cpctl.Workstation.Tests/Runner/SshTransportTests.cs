@@ -166,14 +166,12 @@ public sealed class SshTransportTests : IDisposable
         };
     }
 
-    private async Task<SshOptions> SshAsync()
+    private Task<SshOptions> SshAsync()
     {
-        var (root, ssh) = (_host.Paths.Root, _host.Paths.At("ssh"));
-        await TestScript.WriteAsync(_host.Paths.At("sudo"), "shift; exec \"$@\"");
-        await TestScript.WriteAsync(
-            ssh,
+        var root = _host.Paths.Root;
+        return TestScript.WriteSshAsync(
+            root,
             $"[ $1 != -G ] || exit; shift $(($# - 2)); echo $1 >>{root}/asked; [ $1 != down ] || exit 255; PATH={root}:$PATH exec sh"
         );
-        return new SshOptions { Program = ssh };
     }
 }

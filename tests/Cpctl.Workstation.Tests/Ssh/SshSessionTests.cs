@@ -116,12 +116,8 @@ public sealed class SshSessionTests : IDisposable
 
     private async Task<SshSession> OpenAsync()
     {
-        await TestScript.WriteAsync(Path.Combine(_folder.FullName, "sudo"), "shift; exec \"$@\"");
-        await TestScript.WriteAsync(
-            Path.Combine(_folder.FullName, "ssh"),
-            $"printf 'a banner'; echo 'error: noise' >&2; PATH={_folder.FullName}:$PATH exec sh"
-        );
-        var options = new SshOptions { Program = Path.Combine(_folder.FullName, "ssh") };
+        var ssh = $"printf 'a banner'; echo 'error: noise' >&2; PATH={_folder.FullName}:$PATH exec sh";
+        var options = await TestScript.WriteSshAsync(_folder.FullName, ssh);
         return await SshSession.OpenAsync(new SshTarget("host"), options, TimeProvider.System, Cancel);
     }
 }
