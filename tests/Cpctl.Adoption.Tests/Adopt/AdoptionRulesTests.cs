@@ -23,10 +23,9 @@ public sealed class AdoptionRulesTests : IDisposable
         ["cp2 is not healthy"] = c => c.Members[1] = c.Members[1] with { Status = null, ServesQuorumReads = false, Problem = "silent" },
         ["Node cp3 is not Ready"] = c => c.Nodes[2].Status!.Conditions = [],
         ["the alarm"] = c => c.Alarms.Add(new(1, EtcdAlarmKind.NoSpace)),
-        ["cp2 must have one peer URL"] = c =>
-            c.Members[1] = c.Members[1] with { Info = c.Members[1].Info with { PeerUrls = ["https://cp2.example.org:2380"] } },
+        ["cp2 must have one peer URL"] = c => c.ChangeInfo(2, info => info with { PeerUrls = ["https://cp2.example.org:2380"] }),
         ["2 --peer-urls=https://10.0.0.2:2380`"] = c =>
-            c.Members[1] = c.Members[1] with { Info = c.Members[1].Info with { Name = "etcd2", PeerUrls = ["http://localhost:2380"] } },
+            c.ChangeInfo(2, info => info with { Name = "etcd2", PeerUrls = ["http://localhost:2380"] }),
         ["with two etcd members"] = c =>
         {
             c.Members.RemoveAt(2);
@@ -38,13 +37,7 @@ public sealed class AdoptionRulesTests : IDisposable
 
     public static TheoryData<string> Reasons => [.. Faults.Keys];
 
-    private ClusterView View =>
-        new()
-        {
-            IsLinearizable = _cluster.QuorumProblem is null,
-            Members = _cluster.Members,
-            Alarms = _cluster.Alarms,
-        };
+    private ClusterView View => _cluster.View;
 
     public void Dispose() => _cluster.Dispose();
 

@@ -28,6 +28,8 @@ public sealed class EtcdServiceAdoptionTests : IDisposable
             Members = [.. _cluster.Members.Select(member => member with { Info = member.Info with { Name = $"etcd{4 - member.Id}" } })],
         };
 
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
     public void Dispose() => _cluster.Dispose();
 
     [Fact]
@@ -87,13 +89,13 @@ public sealed class EtcdServiceAdoptionTests : IDisposable
     [Fact]
     public async Task Stop_RunningService_IsKeptFromStartingAgain()
     {
-        await Unit().StopAsync(3, TestContext.Current.CancellationToken);
+        await Unit().StopAsync(3, Cancel);
 
         Assert.Equal(["systemctl daemon-reload", "systemctl stop etcd.service", "systemctl reset-failed etcd.service"], _commands);
         Assert.EndsWith(
             "ConditionPathExists=!/etc/systemd/system/etcd.service.d/zz-cpctl-etcd.conf\n\n"
                 + "[Service]\nRestart=no\nSendSIGKILL=yes\nTimeoutStopSec=3\n",
-            await File.ReadAllTextAsync(DropIn, TestContext.Current.CancellationToken),
+            await File.ReadAllTextAsync(DropIn, Cancel),
             StringComparison.Ordinal
         );
         Assert.Equal("etcd.service", EtcdServiceUnit.Find(Paths)?.Name);
@@ -102,19 +104,18 @@ public sealed class EtcdServiceAdoptionTests : IDisposable
     [Fact]
     public async Task Start_AfterCpctlsEtcdHasRun_LeavesNoDropIn()
     {
-        var token = TestContext.Current.CancellationToken;
-        await Unit().StopAsync(3, token);
+        await Unit().StopAsync(3, Cancel);
 
-        await Unit().StartAsync(token);
+        await Unit().StartAsync(Cancel);
 
         Assert.Equal("systemctl start --no-block etcd.service", _commands[^1]);
         Assert.EndsWith(
             "[Unit]\nConditionPathExistsGlob=!/etc/kubernetes/manifests/etcd-r*.yaml\n",
-            await File.ReadAllTextAsync(DropIn, token),
+            await File.ReadAllTextAsync(DropIn, Cancel),
             StringComparison.Ordinal
         );
 
-        await Unit().ReleaseAsync(token);
+        await Unit().ReleaseAsync(Cancel);
 
         Assert.False(Directory.Exists(Path.GetDirectoryName(DropIn)));
         Assert.Null(EtcdServiceUnit.Find(Paths));

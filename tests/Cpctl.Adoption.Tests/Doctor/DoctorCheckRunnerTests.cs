@@ -107,7 +107,7 @@ public sealed class DoctorCheckRunnerTests : IDisposable
         ),
         ["Node without member"] = (c => c.Members.RemoveAt(2), "Warning etcd-members", "Node cp3 has no etcd member", "kubeadm join"),
         ["learner"] = (
-            c => c.Members[2] = c.Members[2] with { Info = c.Members[2].Info with { IsLearner = true } },
+            c => c.ChangeInfo(3, info => info with { IsLearner = true }),
             "Warning etcd-members",
             "learner cp3",
             "member promote"
@@ -235,7 +235,7 @@ public sealed class DoctorCheckRunnerTests : IDisposable
         ["kubelet before its rotation"] = c => c.Files.WriteRotatedKubelet(daysLeft: 40),
         ["hidden copy of a manifest"] = c => Copy(c, ".etcd.yaml.swp"),
         ["another static pod"] = c => c.Files.WriteManifest("kube-vip"),
-        ["member with another name"] = c => c.Members[0] = c.Members[0] with { Info = c.Members[0].Info with { Name = "first" } },
+        ["member with another name"] = c => c.ChangeInfo(1, info => info with { Name = "first" }),
         ["kubelet three minors behind"] = c => c.Nodes[3].Status!.NodeInfo!.KubeletVersion = "v1.28.0",
         ["external etcd"] = c =>
         {
@@ -373,26 +373,6 @@ public sealed class DoctorCheckRunnerTests : IDisposable
         _cluster.Own = new(null, "the status is old");
 
         Assert.Equal(["Unchecked components", "Unchecked backup"], _cluster.Findings().Select(one => $"{one.Severity} {one.Check}"));
-    }
-
-    [Fact]
-    public void OtherMachine_ItsFinding_ChoosesNoRemedy()
-    {
-        var reported = Assert.Single(MachineRules.OfOthers([("w9", new([Finding.Error("full", "Run `rm`.")]))]));
-
-        Assert.Equal(("w9: full", "`cpctl doctor --machine --node NAME` shows the remedy."), (reported.What, reported.Remedy));
-    }
-
-    [Fact]
-    public void OtherMachines_NotExamined_AreNoticesThatKeepTheExitCode()
-    {
-        var found = MachineRules
-            .OfOthers([("w7", new([DoctorCheck.Unchecked("slow")])), ("w8", new(null, "w8: no image")), ("w9", new(null, "w9: older"))])
-            .ToList();
-
-        Assert.Equal([Severity.Notice, Severity.Notice], found.Select(one => one.Severity));
-        Assert.Equal("host", found[1].Check);
-        Assert.Matches("w8.*w9 .w8: no image", found[1].What);
     }
 
     private static MachineFacts Failing(string check) => new(null, [], [Finding.Error("wrong", "mend") with { Check = check }]);

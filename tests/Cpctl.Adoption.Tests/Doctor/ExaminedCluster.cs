@@ -48,6 +48,15 @@ internal sealed class ExaminedCluster : IDisposable
 
     public ObservationResult<CpctlApiObjects>? Own { get; set; }
 
+    public ClusterView View =>
+        new()
+        {
+            IsLinearizable = QuorumProblem is null,
+            Problem = QuorumProblem,
+            Members = Members,
+            Alarms = Alarms,
+        };
+
     public static KubeNode Node(int number, bool isControlPlane = true) =>
         new()
         {
@@ -100,6 +109,9 @@ internal sealed class ExaminedCluster : IDisposable
         Pods[index] = change(Pods[index]);
     }
 
+    public void ChangeInfo(int number, Func<EtcdMemberListEntry, EtcdMemberListEntry> change) =>
+        Members[number - 1] = Members[number - 1] with { Info = change(Members[number - 1].Info) };
+
     public void ChangeStatus(int number, Func<MemberStatus, MemberStatus> change) =>
         Members[number - 1] = Members[number - 1] with { Status = change(Members[number - 1].Status!) };
 
@@ -108,13 +120,6 @@ internal sealed class ExaminedCluster : IDisposable
     public DoctorObservations Facts()
     {
         var node = DoctorLocalNode.Read(new NodeServices(TimeProvider.System, new FakeHost(), Files.Paths));
-        var view = new ClusterView
-        {
-            IsLinearizable = QuorumProblem is null,
-            Problem = QuorumProblem,
-            Members = Members,
-            Alarms = Alarms,
-        };
         return new DoctorObservations
         {
             Now = ReportedCluster.Now,
@@ -133,7 +138,7 @@ internal sealed class ExaminedCluster : IDisposable
                 Own = Own,
             },
             Etcd = new EtcdFacts(
-                new(view),
+                new(View),
                 Members
                     .Where(member => member.Status is not null)
                     .ToDictionary(
