@@ -3,11 +3,11 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.KubeClient.Runtime;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Tests;
+using Cpctl.NodeLocal.Tests.Host;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Agents;
 using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.Status;
-using Cpctl.Recovery.Tests.Drills;
 using Cpctl.Recovery.Tests.PointsInTime;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
@@ -116,7 +116,7 @@ public sealed class BackupAgentTests
     }
 
     private BackupAgent Agent(TemporaryNode node, TimeProvider time) =>
-        new(Context, _ => true, node.Paths, time, NullLoggerFactory.Instance, "0.1.0", new LeftContainers());
+        new(Context, _ => true, node.Paths, time, NullLoggerFactory.Instance, "0.1.0", new FakeCri());
 
     private void AdvanceUntil(Func<bool> holds)
     {

@@ -18,12 +18,11 @@ namespace Cpctl.Recovery.Tests.Agents;
 [Trait("Category", "Unit")]
 public sealed class BundleReplicationTests : IDisposable
 {
-    private static readonly DateTimeOffset Midnight = new(2026, 11, 23, 0, 0, 0, TimeSpan.Zero);
-    private static readonly SignerSet Signers = SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System);
+    private static readonly SignerSet Signers = SampleCluster.NewSigners();
 
     private readonly TemporaryNode _node = new();
     private readonly FakeKubernetes _api = new();
-    private readonly FakeTimeProvider _time = new(Midnight);
+    private readonly FakeTimeProvider _time = new(StoredBundles.Midnight);
     private readonly List<string> _transfers = [];
     private readonly FailureTracker _failures;
     private readonly ControlPlane _cluster;
@@ -135,12 +134,7 @@ public sealed class BundleReplicationTests : IDisposable
     [InlineData(true, BackupPhases.Succeeded)]
     public async Task Run_MoreBundlesThanTheRetentionKeeps_DeletesTheOldOneAndDoesNotCopyItAgain(bool isContinuous, string phase)
     {
-        _cluster.Spec.Backup!.Retention = new()
-        {
-            Last = 1,
-            Daily = 0,
-            Weekly = 0,
-        };
+        _cluster.Spec.Backup!.Retention = StoredBundles.KeepOnlyTheLast;
         _cluster.Spec.Backup.Continuous = isContinuous ? new() : null;
         await MakeAsync(1, "cp1");
         await SettleAsync();
@@ -243,15 +237,7 @@ public sealed class BundleReplicationTests : IDisposable
     /// <summary>Stores a bundle that cp1 has made on the last of the holders, and writes its EtcdBackup.</summary>
     private async Task<string> MakeAsync(int hour, params string[] holders)
     {
-        var manifest = new BundleManifest
-        {
-            FormatVersion = 1,
-            CreatedAt = Midnight.AddHours(hour),
-            CpctlVersion = "0.1.0",
-            Cluster = new BundleClusterIdentity(Signers.ClusterId, "10.0.0.9:6443", "aa", "cp1", 3, 1),
-            Snapshot = new BundleSnapshotMetadata("cp1", "3.5.30", 616 + hour, "47be3884", 624, ["cp1"]),
-            Files = [],
-        };
+        var manifest = StoredBundles.Manifest(Signers.ClusterId, hour, "cp1", "aa", epoch: 1);
         var made = TemporaryNode.Write(_node.Paths.At("made"), $"bundle of hour {hour}");
         var name = BundleMetadata.NameOf(manifest.CreatedAt, "cp1", encrypted: true);
         using var store = new BundleStore(new DirectoryDestination(FolderOf(holders[^1])));
@@ -262,14 +248,7 @@ public sealed class BundleReplicationTests : IDisposable
             StartedAt = manifest.CreatedAt,
             Holders = holders.ToDictionary(node => node, _ => BackupStorageKinds.Disk),
         };
-        _api.Put(
-            ResourceTypes.EtcdBackups,
-            new EtcdBackup
-            {
-                Metadata = new() { Name = $"b{hour}" },
-                Status = status,
-            }
-        );
+        _api.Put(ResourceTypes.EtcdBackups, SampleCluster.Backup($"b{hour}", status));
         await BackupStatusPatch.WriteAsync(
             _api,
             $"b{hour}",

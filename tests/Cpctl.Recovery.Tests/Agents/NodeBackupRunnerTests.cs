@@ -11,8 +11,8 @@ namespace Cpctl.Recovery.Tests.Agents;
 [Trait("Category", "Unit")]
 public sealed class NodeBackupRunnerTests : IDisposable
 {
-    private static readonly DateTimeOffset Midnight = new(2026, 11, 23, 0, 0, 0, TimeSpan.Zero);
-    private static readonly SignerSet Signers = SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System);
+    private static readonly DateTimeOffset Midnight = StoredBundles.Midnight;
+    private static readonly SignerSet Signers = SampleCluster.NewSigners();
     private readonly string _root = TemporaryFolder.Create().FullName;
     private readonly BundleStore _store;
 
@@ -54,7 +54,7 @@ public sealed class NodeBackupRunnerTests : IDisposable
     [Fact]
     public async Task Prune_RecordThatSaysToBeNewerAndIsNotSigned_TakesNoSignedOnesPlace()
     {
-        var other = SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System);
+        var other = SampleCluster.NewSigners();
         await AddAsync(0, "aa", epoch: 1, other); // for example, from before a rotation
         var made = await AddAsync(1, "aa", epoch: 1);
         await AddAsync(2, "aa", epoch: 1, other);
@@ -67,14 +67,7 @@ public sealed class NodeBackupRunnerTests : IDisposable
     public async Task Verified_BegunByTheOperatorsClock_StaysSo()
     {
         var api = new FakeKubernetes();
-        api.Put(
-            ResourceTypes.EtcdBackups,
-            new EtcdBackup
-            {
-                Metadata = new ObjectMeta { Name = "one" },
-                Status = new EtcdBackupStatus { Phase = BackupPhases.Running, StartedAt = Midnight },
-            }
-        );
+        api.Put(ResourceTypes.EtcdBackups, SampleCluster.Backup("one", new() { Phase = BackupPhases.Running, StartedAt = Midnight }));
         var ahead = await AddAsync(24, "aa", epoch: 1);
 
         await BackupStatusPatch.WriteAsync(
@@ -85,45 +78,19 @@ public sealed class NodeBackupRunnerTests : IDisposable
             Cancellation
         );
 
-        Assert.Equal(
-            (Midnight, true),
-            (
-                api.Get(ResourceTypes.EtcdBackups, null, "one").Status!.StartedAt,
-                api.Get(ResourceTypes.EtcdBackups, null, "one").Status!.Verified
-            )
-        );
+        var status = api.Get(ResourceTypes.EtcdBackups, null, "one").Status!;
+        Assert.Equal((Midnight, true), (status.StartedAt, status.Verified));
     }
 
-    private async Task<IEnumerable<string>> PruneAsync(BundleMetadata made) =>
-        (
-            await NodeBackupRunner.PruneAsync(
-                _store,
-                new BackupSpec
-                {
-                    Retention = new BackupRetention
-                    {
-                        Last = 1,
-                        Daily = 0,
-                        Weekly = 0,
-                    },
-                },
-                made,
-                Signers,
-                Cancellation
-            )
-        )[FileDeletionResult.Done];
+    private async Task<IEnumerable<string>> PruneAsync(BundleMetadata made)
+    {
+        var spec = new BackupSpec { Retention = StoredBundles.KeepOnlyTheLast };
+        return (await NodeBackupRunner.PruneAsync(_store, spec, made, Signers, Cancellation))[FileDeletionResult.Done];
+    }
 
     private async Task<BundleMetadata> AddAsync(int hour, string? etcdClusterId, long? epoch, SignerSet? by = null)
     {
-        var manifest = new BundleManifest
-        {
-            FormatVersion = 1,
-            CreatedAt = Midnight.AddHours(hour),
-            CpctlVersion = "0.1.0",
-            Cluster = new BundleClusterIdentity(Signers.ClusterId, "10.0.0.9:6443", etcdClusterId!, "cp2", 3, epoch),
-            Snapshot = new BundleSnapshotMetadata("cp2", "3.5.30", 616 + hour, "47be3884", 624, ["cp2"]),
-            Files = [],
-        };
+        var manifest = StoredBundles.Manifest(Signers.ClusterId, hour, "cp2", etcdClusterId!, epoch);
         var file = Path.Combine(_root, "made");
         await File.WriteAllTextAsync(file, $"bundle of hour {hour}", Cancellation);
         return await _store.AddAsync(

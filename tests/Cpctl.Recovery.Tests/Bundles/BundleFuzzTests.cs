@@ -1,4 +1,3 @@
-using System.Formats.Tar;
 using System.Text;
 using Cpctl.Etcd.Tests.Database;
 using Cpctl.Recovery.Age;
@@ -37,7 +36,7 @@ public sealed class BundleFuzzTests : IDisposable
 
     private async Task DocumentsAsync(long iterations)
     {
-        var files = Files(await _sample.BuildAsync());
+        var files = PlainTar.Files(await _sample.BuildAsync());
         var manifest = Encoding.UTF8.GetString(files[BundleLayout.Manifest]);
         var signers = Encoding.UTF8.GetString(files[BundleLayout.Signers]);
         var documents = Gen.OneOf(
@@ -49,7 +48,7 @@ public sealed class BundleFuzzTests : IDisposable
             .SampleAsync(
                 async changed =>
                 {
-                    var bundle = Archive(
+                    var bundle = PlainTar.Of(
                         files.Select(file => (file.Key, file.Key == changed.Item1 ? Encoding.UTF8.GetBytes(changed.text) : file.Value))
                     );
                     try
@@ -100,31 +99,5 @@ public sealed class BundleFuzzTests : IDisposable
                 },
                 iter: iterations
             );
-    }
-
-    private static Dictionary<string, byte[]> Files(byte[] bundle)
-    {
-        using var tar = new TarReader(new MemoryStream(bundle));
-        var files = new Dictionary<string, byte[]>(StringComparer.Ordinal);
-        while (tar.GetNextEntry(copyData: true) is { } entry)
-        {
-            using var content = new MemoryStream();
-            entry.DataStream?.CopyTo(content);
-            files[entry.Name] = content.ToArray();
-        }
-
-        return files;
-    }
-
-    private static byte[] Archive(IEnumerable<(string Name, byte[] Content)> files)
-    {
-        using var output = new MemoryStream();
-        using (var tar = new TarWriter(output, TarEntryFormat.Pax, leaveOpen: true))
-        {
-            foreach (var (name, content) in files)
-                tar.WriteEntry(new PaxTarEntry(TarEntryType.RegularFile, name) { DataStream = new MemoryStream(content) });
-        }
-
-        return output.ToArray();
     }
 }

@@ -1,4 +1,3 @@
-using System.Formats.Tar;
 using System.Text;
 using Cpctl.Api.Contract;
 using Cpctl.Etcd.Tests.Database;
@@ -12,7 +11,7 @@ namespace Cpctl.Recovery.Tests.Bundles;
 [Trait("Category", "Unit")]
 public sealed class BundleOriginTests : IDisposable
 {
-    private static readonly SignerSet Other = SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System);
+    private static readonly SignerSet Other = SampleCluster.NewSigners();
     private readonly SampleBundle _sample = new();
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -121,26 +120,10 @@ public sealed class BundleOriginTests : IDisposable
 
     private async Task<byte[]> ForgedAsync(string from, string to)
     {
-        using var forged = new MemoryStream();
-        await using (var tar = new TarReader(new MemoryStream(await _sample.BuildAsync())))
-        await using (var output = new TarWriter(forged, TarEntryFormat.Pax, leaveOpen: true))
-        {
-            while (await tar.GetNextEntryAsync(copyData: true, Cancellation) is { } entry)
-            {
-                using var content = new MemoryStream();
-                await entry.DataStream!.CopyToAsync(content, Cancellation);
-                var bytes =
-                    entry.Name == BundleLayout.Manifest
-                        ? Encoding.UTF8.GetBytes(Encoding.UTF8.GetString(content.ToArray()).Replace(from, to, StringComparison.Ordinal))
-                        : content.ToArray();
-                await output.WriteEntryAsync(
-                    new PaxTarEntry(TarEntryType.RegularFile, entry.Name) { DataStream = new MemoryStream(bytes) },
-                    Cancellation
-                );
-            }
-        }
-
-        return forged.ToArray();
+        var files = PlainTar.Files(await _sample.BuildAsync());
+        var manifest = Encoding.UTF8.GetString(files[BundleLayout.Manifest]);
+        files[BundleLayout.Manifest] = Encoding.UTF8.GetBytes(manifest.Replace(from, to, StringComparison.Ordinal));
+        return PlainTar.Of(files.Select(file => (file.Key, file.Value)));
     }
 
     private static Task<BundleVerifyResult> ReadAsync(byte[] bundle) => new BundleReader(new MemoryBytes(bundle)).ReadAsync(Cancellation);

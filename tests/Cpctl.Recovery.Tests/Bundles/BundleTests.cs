@@ -90,35 +90,18 @@ public sealed class BundleTests : IDisposable
     [Fact]
     public async Task Read_ManifestThatSaysOtherwise_NamesTheDifference()
     {
-        async Task<string> ToldAsync(Func<BundleManifest, BundleManifest> change) =>
-            string.Join('\n', (await ReadAsync(await _sample.BuildAsync(change))).Problems);
+        async Task AssertToldAsync(string problem, Func<BundleManifest, BundleManifest> change)
+        {
+            var report = await ReadAsync(await _sample.BuildAsync(change));
+            Assert.Contains(problem, string.Join('\n', report.Problems), StringComparison.Ordinal);
+        }
 
-        Assert.Contains(
-            "revision 8",
-            await ToldAsync(m => m with { Snapshot = m.Snapshot with { Revision = 9 } }),
-            StringComparison.Ordinal
-        );
-        Assert.Contains(
-            "hash f9d0a17d",
-            await ToldAsync(m => m with { Snapshot = m.Snapshot with { Hash = "1" } }),
-            StringComparison.Ordinal
-        );
-        Assert.Contains(
-            "another cluster",
-            await ToldAsync(m => m with { Cluster = m.Cluster with { Id = Guid.NewGuid() } }),
-            StringComparison.Ordinal
-        );
-        Assert.Contains(
-            "signers.json is not in the manifest",
-            await ToldAsync(m => m with { Files = [m.Files[1]] }),
-            StringComparison.Ordinal
-        );
-        Assert.Contains("x is missing", await ToldAsync(m => m with { Files = [.. m.Files, new("x", 1, "")] }), StringComparison.Ordinal);
-        Assert.Contains(
-            "does not match the manifest",
-            await ToldAsync(m => m with { Files = [m.Files[0] with { SizeBytes = 1 }, m.Files[1]] }),
-            StringComparison.Ordinal
-        );
+        await AssertToldAsync("revision 8", m => m with { Snapshot = m.Snapshot with { Revision = 9 } });
+        await AssertToldAsync("hash f9d0a17d", m => m with { Snapshot = m.Snapshot with { Hash = "1" } });
+        await AssertToldAsync("another cluster", m => m with { Cluster = m.Cluster with { Id = Guid.NewGuid() } });
+        await AssertToldAsync("signers.json is not in the manifest", m => m with { Files = [m.Files[1]] });
+        await AssertToldAsync("x is missing", m => m with { Files = [.. m.Files, new("x", 1, "")] });
+        await AssertToldAsync("does not match the manifest", m => m with { Files = [m.Files[0] with { SizeBytes = 1 }, m.Files[1]] });
     }
 
     /// <summary>The manifest is from a real trial. Only the manifest differs from format 1, so the sample supplies the files.</summary>

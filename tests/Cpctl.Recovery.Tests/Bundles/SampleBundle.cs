@@ -17,7 +17,7 @@ internal sealed class SampleBundle : IDisposable
     public string At(string name) => Path.Combine(_directory.FullName, name);
 
     /// <summary>The CA and signing keys in the sample backup.</summary>
-    public SignerSet Signers { get; } = SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System);
+    public SignerSet Signers { get; } = SampleCluster.NewSigners();
 
     /// <summary>Builds the backup bundle without encryption.</summary>
     /// <param name="unsigned">As earlier releases made them.</param>

@@ -1,7 +1,5 @@
 using Cpctl.Api.Contract;
-using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Launch;
-using Cpctl.Etcd.Observation;
 using Cpctl.NodeLocal;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Age;
@@ -24,7 +22,7 @@ public sealed class BackupBundleCreatorTests : IDisposable
 
     public BackupBundleCreatorTests()
     {
-        var signers = SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System);
+        var signers = SampleCluster.NewSigners();
         signers.Save(_paths);
         new NodeIdentity("cp2", "10.0.0.2", NodeRole.ControlPlane, signers.ClusterId, "10.0.0.9:6443").Save(_paths);
         MemberIdentity.First("cp2", "https://10.0.0.2:2380", epoch: 4, "token").Save(_paths.MembershipFile);
@@ -55,18 +53,11 @@ public sealed class BackupBundleCreatorTests : IDisposable
             ["signers.json", "node.json", "encryption/config.yaml", "revision/etc/kubernetes/manifests/etcd.yaml", "etcd/snapshot.db"],
             read.Manifest.Files.Select(file => file.Path)
         );
-        Assert.Equal(
-            ("cp2", 3L, "10.0.0.9:6443"),
-            (read.Manifest.Cluster.Node, read.Manifest.Cluster.Revision, read.Manifest.Cluster.Endpoint)
-        );
-        Assert.Equal(
-            ("0000000000000001", 4L, Began),
-            (read.Manifest.Cluster.EtcdClusterId, read.Manifest.Cluster.Epoch, read.Manifest.CreatedAt)
-        );
-        Assert.Equal(
-            ("cp1", 8L, "f9d0a17d", 13L),
-            (read.Manifest.Snapshot.Member, read.Manifest.Snapshot.Revision, read.Manifest.Snapshot.Hash, read.Manifest.Snapshot.TotalKeys)
-        );
+        var cluster = read.Manifest.Cluster;
+        var snapshot = read.Manifest.Snapshot;
+        Assert.Equal(("cp2", 3L, "10.0.0.9:6443"), (cluster.Node, cluster.Revision, cluster.Endpoint));
+        Assert.Equal(("0000000000000001", 4L, Began), (cluster.EtcdClusterId, cluster.Epoch, read.Manifest.CreatedAt));
+        Assert.Equal(("cp1", 8L, "f9d0a17d", 13L), (snapshot.Member, snapshot.Revision, snapshot.Hash, snapshot.TotalKeys));
     }
 
     [Theory]
@@ -249,7 +240,7 @@ public sealed class BackupBundleCreatorTests : IDisposable
     public async Task Make_SignersOfAnotherCluster_IsBadInput()
     {
         File.Delete(_paths.SignersFile);
-        SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System).Save(_paths);
+        SampleCluster.NewSigners().Save(_paths);
 
         Assert.Equal(ExitCode.BadInput, (await Assert.ThrowsAsync<CpctlException>(() => MakeAsync(Snapshot))).Code);
     }
@@ -262,18 +253,7 @@ public sealed class BackupBundleCreatorTests : IDisposable
     private Task<BundleVerifyResult> MakeAsync(Func<Stream, CancellationToken, Task> fetch, bool encrypted = true)
     {
         Directory.CreateDirectory(_paths.At("tmp"));
-        var source = new ObservedMember(
-            new EtcdMemberListEntry(1, "cp1", ["https://10.0.0.1:2380"], ["https://10.0.0.1:2379"], false),
-            new MemberStatus(1, 1, "3.5.30", _databaseSize, 900, 1, 2, 9, 9, false, 8, []),
-            true,
-            null
-        );
-        var view = new ClusterView
-        {
-            ClusterId = 1,
-            IsLinearizable = true,
-            Members = [source],
-        };
+        var source = SampleCluster.Leader(databaseSize: _databaseSize);
         return new BackupBundleCreator(_paths, TimeProvider.System, "0.1.0")
         {
             SpaceOf = _ => new FileSystemSpace(
@@ -281,7 +261,7 @@ public sealed class BackupBundleCreatorTests : IDisposable
                 _fillsWithTheBundle && Directory.EnumerateFiles(_paths.At("tmp")).Any() ? 499_000_000 : _free
             ),
         }.MakeAsync(
-            new BundleCreationRequest(Output, encrypted ? [_key.Recipient] : [], view, source, fetch)
+            new BundleCreationRequest(Output, encrypted ? [_key.Recipient] : [], SampleCluster.View(source), source, fetch)
             {
                 Began = Began,
                 Compress = _compress,

@@ -9,7 +9,7 @@ namespace Cpctl.Recovery.Tests.Destinations;
 public sealed class BundleStoreTests : IDisposable
 {
     private const string Name = "cpctl-20261123T070000Z-cp2.tar.age";
-    private static readonly SignerSet Signers = SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System);
+    private static readonly SignerSet Signers = SampleCluster.NewSigners();
     private readonly string _root = TemporaryFolder.Create().FullName;
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -21,7 +21,7 @@ public sealed class BundleStoreTests : IDisposable
     [Fact]
     public async Task Add_Bundle_IsThereWithItsRecordAndNothingElse()
     {
-        var store = new BundleStore(new DirectoryDestination(There));
+        var store = StoreAt(There);
         var record = await AddAsync(store);
 
         Assert.Equal([Name, Name + ".json"], Directory.EnumerateFiles(There).Select(Path.GetFileName).Order());
@@ -43,7 +43,7 @@ public sealed class BundleStoreTests : IDisposable
     [Fact]
     public async Task List_CutOffOrWithoutRecord_IsNotVerified()
     {
-        var store = new BundleStore(new DirectoryDestination(There));
+        var store = StoreAt(There);
         await AddAsync(store);
         await File.WriteAllTextAsync(Path.Combine(There, Name), "short", Cancellation);
         await File.WriteAllTextAsync(Path.Combine(There, "cpctl-20261123T080000Z-cp2.tar.age"), "no record", Cancellation);
@@ -59,10 +59,8 @@ public sealed class BundleStoreTests : IDisposable
     [Fact]
     public async Task Copy_Verified_ArrivesWhole_AndDamagedIsRefused()
     {
-        var (store, other) = (
-            new BundleStore(new DirectoryDestination(There)),
-            new BundleStore(new DirectoryDestination(Path.Combine(_root, "other")))
-        );
+        var store = StoreAt(There);
+        var other = StoreAt(Path.Combine(_root, "other"));
         await AddAsync(store);
         var bundle = (await store.ListAsync(Cancellation))[0];
         await store.CopyToAsync(bundle, other, Cancellation);
@@ -78,7 +76,7 @@ public sealed class BundleStoreTests : IDisposable
     [Fact]
     public async Task List_RecordIsForged_IsNotSigned()
     {
-        var store = new BundleStore(new DirectoryDestination(There));
+        var store = StoreAt(There);
         await AddAsync(store);
         var file = Path.Combine(There, Name + ".json");
         var good = await File.ReadAllTextAsync(file, Cancellation);
@@ -90,8 +88,8 @@ public sealed class BundleStoreTests : IDisposable
 
         Assert.True(await IsSignedAsync(good));
         Assert.True(await IsSignedAsync(good.Replace("\n", "", StringComparison.Ordinal))); // only the formatting differs
-        Assert.False(await IsSignedAsync(good.Replace("616", "999616", StringComparison.Ordinal)));
-        Assert.False(await IsSignedAsync(good, SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System)));
+        Assert.False(await IsSignedAsync(good.Replace("623", "999623", StringComparison.Ordinal))); // the revision
+        Assert.False(await IsSignedAsync(good, SampleCluster.NewSigners()));
         Assert.False(await IsSignedAsync(good.Replace("\"signatures\"", "\"other\"", StringComparison.Ordinal)));
     }
 
@@ -99,8 +97,8 @@ public sealed class BundleStoreTests : IDisposable
     public async Task List_DestinationAway_IsAnIOException()
     {
         await File.WriteAllTextAsync(There, "a file", Cancellation);
-        await Assert.ThrowsAnyAsync<IOException>(() => new BundleStore(new DirectoryDestination(There)).ListAsync(Cancellation));
-        await Assert.ThrowsAnyAsync<IOException>(() => AddAsync(new BundleStore(new DirectoryDestination(There))));
+        await Assert.ThrowsAnyAsync<IOException>(() => StoreAt(There).ListAsync(Cancellation));
+        await Assert.ThrowsAnyAsync<IOException>(() => AddAsync(StoreAt(There)));
     }
 
     [Theory]
@@ -116,19 +114,13 @@ public sealed class BundleStoreTests : IDisposable
             )
         );
 
+    private static BundleStore StoreAt(string directory) => new(new DirectoryDestination(directory));
+
     private async Task<BundleMetadata> AddAsync(BundleStore store)
     {
         var file = Path.Combine(_root, "made");
         await File.WriteAllTextAsync(file, "a bundle", Cancellation);
-        var manifest = new BundleManifest
-        {
-            FormatVersion = 1,
-            CreatedAt = new DateTimeOffset(2026, 11, 23, 7, 0, 0, TimeSpan.Zero),
-            CpctlVersion = "0.1.0",
-            Cluster = new BundleClusterIdentity(Signers.ClusterId, "10.0.0.9:6443", "1", "cp2", 3),
-            Snapshot = new BundleSnapshotMetadata("cp2", "3.5.30", 616, "47be3884", 624, ["cp2"]),
-            Files = [],
-        };
+        var manifest = StoredBundles.Manifest(Signers.ClusterId, hour: 7);
         return await store.AddAsync(file, Name, manifest, encrypted: true, Signers, TimeProvider.System, Cancellation);
     }
 

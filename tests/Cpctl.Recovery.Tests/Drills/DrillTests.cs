@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract;
 using Cpctl.NodeLocal;
+using Cpctl.NodeLocal.Tests.Host;
 using Cpctl.Recovery.Age;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Drills;
@@ -13,10 +14,12 @@ namespace Cpctl.Recovery.Tests.Drills;
 public sealed class DrillTests : IDisposable
 {
     private readonly NodePaths _paths = new(TemporaryFolder.Create().FullName);
-    private readonly LeftContainers _containers = new("etcd", "drill-etcd", "drill-kube-apiserver");
+    private readonly FakeCri _cri = new() { Pods = { "etcd", "drill-etcd", "drill-kube-apiserver" } };
 
     public DrillTests()
     {
+        foreach (var pod in _cri.Pods)
+            _cri.Containers[pod] = ("kube-system", pod);
         Left("drill-etcd-0a1b2c3d");
         Left("drill-kube-apiserver-0a1b2c3d");
         AtomicFile.Write(_paths.Manifest("etcd-r3"), "kind: Pod\n", FileModes.Secret);
@@ -44,7 +47,7 @@ public sealed class DrillTests : IDisposable
         Assert.False(await Drill().ClearAsync(Cancellation));
 
         Assert.True(Directory.Exists(_paths.DrillDirectory));
-        Assert.Equal(3, _containers.Running.Count);
+        Assert.Equal(3, _cri.Pods.Count);
     }
 
     [Fact]
@@ -58,7 +61,7 @@ public sealed class DrillTests : IDisposable
 
         Assert.False(Path.Exists(_paths.OpenBackupDirectory) || Path.Exists(_paths.Manifest("drill-open-etcd-0a1b2c3d")));
         Assert.True(Path.Exists(_paths.DrillDirectory) && Path.Exists(_paths.Manifest("drill-etcd-0a1b2c3d")));
-        Assert.Equal(3, _containers.Running.Count);
+        Assert.Equal(3, _cri.Pods.Count);
     }
 
     [Fact]
@@ -97,10 +100,10 @@ public sealed class DrillTests : IDisposable
     {
         Assert.False(Directory.Exists(_paths.DrillDirectory));
         Assert.Equal([_paths.Manifest("etcd-r3")], Directory.EnumerateFiles(_paths.ManifestsDirectory));
-        Assert.Equal(["etcd"], _containers.Running);
+        Assert.Equal(["etcd"], _cri.Pods);
     }
 
     private void Left(string pod) => AtomicFile.Write(_paths.Manifest(pod), "kind: Pod\n", FileModes.Secret);
 
-    private Drill Drill() => new(_paths, ("cp1", "10.0.0.1"), _containers, TimeProvider.System, NullLogger.Instance);
+    private Drill Drill() => new(_paths, ("cp1", "10.0.0.1"), _cri, TimeProvider.System, NullLogger.Instance);
 }

@@ -1,4 +1,3 @@
-using System.Formats.Tar;
 using System.Net;
 using System.Text;
 using Cpctl.Api.Contract;
@@ -56,21 +55,8 @@ internal sealed class RecoveryReaders : IDisposable
     public async Task<IReadOnlyList<FuzzedReader>> AllAsync()
     {
         var bundle = await _sample.BuildAsync();
-        var manifest = Manifest(bundle);
-        var record = new BundleMetadata
-        {
-            File = "cpctl-a.tar",
-            SizeBytes = 5,
-            Sha256 = "ab",
-            CreatedAt = DateTimeOffset.UnixEpoch,
-            VerifiedAt = DateTimeOffset.UnixEpoch,
-            Cluster = Guid.Empty,
-            Node = "cp1",
-            Revision = 3,
-            Hash = "a",
-            TotalKeys = 1,
-            Encrypted = true,
-        };
+        var manifest = PlainTar.Files(bundle)[BundleLayout.Manifest];
+        var record = StoredBundles.Record("cpctl-a.tar", size: 5, DateTimeOffset.UnixEpoch, revision: 3);
         var controlPlane = ApiAnswers.For("/controlplanes/").ToJsonString();
         var present = Path.Combine(_node.Paths.Root, "present.json");
         return
@@ -225,30 +211,8 @@ internal sealed class RecoveryReaders : IDisposable
         _ = new RestoreEtcdKeyEditor(facts, new RestoredSpec("lb:6443", "image", facts.LatestRevision, facts.Epoch + 1)).Edit(key, backup);
     }
 
-    private static byte[] Manifest(byte[] bundle)
-    {
-        using var tar = new TarReader(new MemoryStream(bundle));
-        while (tar.GetNextEntry(copyData: true) is { } entry)
-        {
-            if (entry.Name != BundleLayout.Manifest)
-                continue;
-            using var content = new MemoryStream();
-            entry.DataStream!.CopyTo(content);
-            return content.ToArray();
-        }
-
-        throw new InvalidOperationException("The sample has no manifest.");
-    }
-
     /// <summary>Builds a tar archive with only the backup's manifest, which is validated before any other entry.</summary>
-    private static byte[] Archive(byte[] manifest)
-    {
-        using var output = new MemoryStream();
-        using (var tar = new TarWriter(output, TarEntryFormat.Pax, leaveOpen: true))
-            tar.WriteEntry(new PaxTarEntry(TarEntryType.RegularFile, BundleLayout.Manifest) { DataStream = new MemoryStream(manifest) });
-
-        return output.ToArray();
-    }
+    private static byte[] Archive(byte[] manifest) => PlainTar.Of([(BundleLayout.Manifest, manifest)]);
 
     private void Ask(HttpStatusCode status, byte[] answer)
     {

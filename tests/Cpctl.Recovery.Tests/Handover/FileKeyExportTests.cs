@@ -1,5 +1,3 @@
-using System.Formats.Tar;
-using System.IO.Compression;
 using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -76,7 +74,7 @@ public sealed class FileKeyExportTests : IDisposable
     public async Task Identity_OfAMoment_OpensOnlyTheFilesThatLeadThere(string at, long revision, int segments)
     {
         using var chain = await StoredChain.CreateAsync(isEncrypted: true);
-        var other = await chain.AddBundleAsync(chain.History with { Epoch = 2, EtcdClusterId = "aa" }, StoredChain.Start.AddMinutes(10));
+        var other = await chain.AddBundleAsync(chain.HistoryOf(2, "aa"), StoredChain.Start.AddMinutes(10));
         var source = new BackupSource(at == "8" ? chain.Bundle : chain.Place, at, [chain.KeyFile]);
 
         var identity = await HandOverAsync(new([source]));
@@ -95,7 +93,7 @@ public sealed class FileKeyExportTests : IDisposable
         var identity = await HandOverAsync(Latest(chain));
         chain.Store(chain.Seal(3));
         await chain.AddBundleAsync(chain.History, StoredChain.TimeOf(16));
-        chain.AddSegment(chain.History with { Epoch = 2, EtcdClusterId = "aa" }, StoredChain.TimeOf(30));
+        chain.AddSegment(chain.HistoryOf(2, "aa"), StoredChain.TimeOf(30));
 
         using var bundle = await StoredChain.OpenAsync(chain.Place, "latest", identity);
 
@@ -118,7 +116,7 @@ public sealed class FileKeyExportTests : IDisposable
     public async Task Latest_TheNodeHasAnUnfinishedRestore_IsTheMomentWithWhichItBegan()
     {
         using var chain = await StoredChain.CreateAsync(isEncrypted: true);
-        using var begun = await StoredChain.OpenAsync(chain.Place, "12", chain.KeyFile);
+        using var begun = await chain.OpenAsync("12");
         new InPlaceRestoreRecord(begun.Display, "token", 2, [], "", StoredChain.Start).Save(_node.Paths);
 
         var identity = await HandOverAsync(Latest(chain) with { Resumes = true });
@@ -167,7 +165,7 @@ public sealed class FileKeyExportTests : IDisposable
     public async Task Latest_AForgedSegmentMakesAnOldHistorySeemNewest_FailsAndNamesTheRightBundle()
     {
         using var chain = await StoredChain.CreateAsync(isEncrypted: true);
-        var right = await chain.AddBundleAsync(chain.History with { Epoch = 2, EtcdClusterId = "aa" }, StoredChain.Start.AddMinutes(10));
+        var right = await chain.AddBundleAsync(chain.HistoryOf(2, "aa"), StoredChain.Start.AddMinutes(10));
         chain.Write(chain.History, new(14, 16, StoredChain.Start.AddDays(1), chain.Segments[2].Name.Hash, "12345678"), []);
         var identity = await HandOverAsync(Latest(chain));
 
@@ -182,7 +180,7 @@ public sealed class FileKeyExportTests : IDisposable
     public async Task Identity_AnotherBundleIsStoredAsASegment_HasNoKeyForIt()
     {
         using var chain = await StoredChain.CreateAsync(isEncrypted: true);
-        var old = await chain.AddBundleAsync(chain.History with { Epoch = 0, EtcdClusterId = "aa" }, StoredChain.Start.AddDays(-1));
+        var old = await chain.AddBundleAsync(chain.HistoryOf(0, "aa"), StoredChain.Start.AddDays(-1));
         var name = new SegmentName(10, 99, StoredChain.TimeOf(11), chain.Segments[0].Name.Hash, "12345678");
         chain.Write(chain.History, name, [(byte)'\n', .. await File.ReadAllBytesAsync(old, Cancellation)]);
 
@@ -250,7 +248,7 @@ public sealed class FileKeyExportTests : IDisposable
     public async Task Log_OverTwoHistories_ListsWhatTheRecoveryKeyLists()
     {
         using var chain = await StoredChain.CreateAsync(isEncrypted: true);
-        var second = chain.History with { Epoch = 2, EtcdClusterId = "aa" };
+        var second = chain.HistoryOf(2, "aa");
         await chain.AddBundleAsync(second, StoredChain.TimeOf(40));
         chain.AddSegment(second, StoredChain.TimeOf(50));
 
@@ -275,7 +273,7 @@ public sealed class FileKeyExportTests : IDisposable
     public async Task Search_ForDeletions_ReadsTheBundlesWhoseKeysWereSent(int bundles, int deletions)
     {
         using var chain = await StoredChain.CreateAsync(isEncrypted: true);
-        var second = chain.History with { Epoch = 2, EtcdClusterId = "aa" };
+        var second = chain.HistoryOf(2, "aa");
         await chain.AddBundleAsync(second, StoredChain.TimeOf(40));
         chain.AddSegment(second, StoredChain.TimeOf(50));
 
@@ -299,11 +297,7 @@ public sealed class FileKeyExportTests : IDisposable
     [Fact]
     public async Task Identity_OfACompressedBundleAndSegmentsOfARealEtcd_OpensThem()
     {
-        var folder = _node.Paths.Root;
-        var stored = Path.Combine(AppContext.BaseDirectory, "Data", "segments-format-1-test-keys-only.tar.gz");
-        await using (var archive = new GZipStream(File.OpenRead(stored), CompressionMode.Decompress))
-            await TarFile.ExtractToDirectoryAsync(archive, folder, overwriteFiles: false, Cancellation);
-        var (place, key) = (Path.Combine(folder, "backups"), Path.Combine(folder, "key"));
+        var (place, key) = await StoredChain.ExtractFormat1Async(_node.Paths.Root);
 
         var identity = await HandOverAsync(new([new BackupSource(place, "latest", [key])]));
 

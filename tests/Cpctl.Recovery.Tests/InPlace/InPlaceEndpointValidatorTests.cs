@@ -6,7 +6,7 @@ namespace Cpctl.Recovery.Tests.InPlace;
 [Trait("Category", "Unit")]
 public sealed class InPlaceEndpointValidatorTests
 {
-    private static readonly ControlPlaneNode[] Nodes = [Node("cp1", "10.0.0.1"), Node("cp2", "10.0.0.2")];
+    private static readonly ControlPlaneNode[] Nodes = [SampleCluster.Node("cp1", "10.0.0.1"), SampleCluster.Node("cp2", "10.0.0.2")];
 
     [Theory]
     [InlineData("10.0.0.1:6443", "cp1", null)]
@@ -23,11 +23,4 @@ public sealed class InPlaceEndpointValidatorTests
         else
             Assert.Contains(remedy, objection?.Remedy, StringComparison.Ordinal);
     }
-
-    private static ControlPlaneNode Node(string name, string ip) =>
-        new()
-        {
-            Metadata = new ObjectMeta { Name = name },
-            Spec = new ControlPlaneNodeSpec { Role = NodeRoles.ControlPlane, Ip = ip },
-        };
 }

@@ -1,5 +1,4 @@
 using Cpctl.Api.Contract;
-using Cpctl.NodeLocal.Phases;
 using Cpctl.NodeLocal.Tests.Phases;
 using CsCheck;
 
@@ -29,7 +28,7 @@ public sealed class InPlaceSimulationTests
                     using var simulation = new SimulatedInPlaceRestore();
                     foreach (var (isAbort, killedAt) in runs)
                     {
-                        await TryAsync(simulation, isAbort, new KillingProgress(killedAt));
+                        await TryAsync(simulation, isAbort, killedAt);
                         simulation.Check();
                     }
 
@@ -45,14 +44,14 @@ public sealed class InPlaceSimulationTests
         for (var killedAt = 1; ; killedAt++)
         {
             using var simulation = new SimulatedInPlaceRestore();
-            await TryAsync(simulation, isAbort: false, new KillingProgress(3));
-            await TryAsync(simulation, isAbort: true, new KillingProgress(killedAt));
+            await TryAsync(simulation, isAbort: false, killedAt: 3);
+            await TryAsync(simulation, isAbort: true, killedAt);
             if (!simulation.IsBegun)
                 break;
 
-            Assert.Equal(ExitCode.Refused, await TryAsync(simulation, isAbort: false, new KillingProgress(MoreThanAll)));
-            Assert.Equal(ExitCode.Refused, await TryAsync(simulation, isAbort: false, new KillingProgress(MoreThanAll)));
-            Assert.Null(await TryAsync(simulation, isAbort: true, new KillingProgress(MoreThanAll)));
+            Assert.Equal(ExitCode.Refused, await TryAsync(simulation, isAbort: false));
+            Assert.Equal(ExitCode.Refused, await TryAsync(simulation, isAbort: false));
+            Assert.Null(await TryAsync(simulation, isAbort: true));
             Assert.True(simulation.HasOldData);
             simulation.CheckDone();
         }
@@ -62,28 +61,29 @@ public sealed class InPlaceSimulationTests
     public async Task Run_WhatWasBuiltIsGone_NothingGoesAndAbortGetsOut()
     {
         using var simulation = new SimulatedInPlaceRestore();
-        await TryAsync(simulation, isAbort: false, new KillingProgress(3));
+        await TryAsync(simulation, isAbort: false, killedAt: 3);
         simulation.LoseBuilt();
 
-        Assert.Equal(ExitCode.Failed, await TryAsync(simulation, isAbort: false, new KillingProgress(MoreThanAll)));
-        Assert.Equal(ExitCode.Failed, await TryAsync(simulation, isAbort: false, new KillingProgress(MoreThanAll)));
+        Assert.Equal(ExitCode.Failed, await TryAsync(simulation, isAbort: false));
+        Assert.Equal(ExitCode.Failed, await TryAsync(simulation, isAbort: false));
         Assert.True(simulation.HasOldData);
-        Assert.Null(await TryAsync(simulation, isAbort: true, new KillingProgress(MoreThanAll)));
+        Assert.Null(await TryAsync(simulation, isAbort: true));
         simulation.CheckDone();
     }
 
     /// <summary>Runs the restore or its abort as a user would: the wanted command first, and the other one if that is refused.</summary>
     private static async Task GetOutAsync(SimulatedInPlaceRestore simulation, bool abort)
     {
-        if (await TryAsync(simulation, abort, new KillingProgress(MoreThanAll)) is not null)
-            Assert.Null(await TryAsync(simulation, !abort, new KillingProgress(MoreThanAll)));
+        if (await TryAsync(simulation, abort) is not null)
+            Assert.Null(await TryAsync(simulation, !abort));
         simulation.Check();
         simulation.CheckDone();
     }
 
     /// <returns>Null when it was done or killed, else how it failed.</returns>
-    private static async Task<ExitCode?> TryAsync(SimulatedInPlaceRestore simulation, bool isAbort, IPhaseProgress progress)
+    private static async Task<ExitCode?> TryAsync(SimulatedInPlaceRestore simulation, bool isAbort, int killedAt = MoreThanAll)
     {
+        var progress = new KillingProgress(killedAt);
         try
         {
             await (isAbort ? simulation.AbortAsync(progress, Cancellation) : simulation.RestoreAsync(progress, Cancellation));

@@ -1,14 +1,11 @@
 using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Launch;
-using Cpctl.Etcd.Restoration;
-using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Phases;
-using Cpctl.NodeLocal.Tests;
-using Cpctl.NodeLocal.Tests.Host;
 using Cpctl.Recovery.InPlace;
 using Cpctl.Recovery.InPlace.Phases;
 using Cpctl.Recovery.Quorum;
 using Cpctl.Recovery.Quorum.Phases;
+using Cpctl.Recovery.Tests.Quorum;
 
 namespace Cpctl.Recovery.Tests.InPlace;
 
@@ -17,36 +14,18 @@ namespace Cpctl.Recovery.Tests.InPlace;
 /// </summary>
 internal sealed class SimulatedInPlaceRestore : IDisposable
 {
-    private static readonly RestoredMember Old = new("cp1", "https://10.0.0.1:2380", "old");
-    private static readonly NodeIdentity Identity = new("cp1", "10.0.0.1", NodeRole.ControlPlane, Guid.NewGuid(), "10.0.0.1:6443");
-    private readonly TemporaryNode _node = new(inMemory: true);
-    private readonly PhaseJournal _journal;
+    private readonly RecoveryNode _node = new("10.0.0.1", inMemory: true);
     private readonly RecoveryContext _recovery;
 
     public SimulatedInPlaceRestore()
     {
-        _journal = new PhaseJournal(_node.Paths.RecoveryJournal, TimeProvider.System);
-        _recovery = new RecoveryContext("new", Identity, _journal, _node.Paths, new FakeHost(), new FakeCri(), TimeProvider.System);
-        Data(Path.Combine(_node.Paths.Root, "old"), Old);
-        Directory.CreateDirectory(_node.Paths.EtcdDataDirectory);
-        Directory.Move(Path.Combine(_node.Paths.Root, "old", "member"), Member);
-        var identity = MemberIdentity.First("cp1", Old.PeerUrl, 4, Old.Token);
-        identity.Save(_node.Paths.MembershipFile);
-        new DataDirectoryValidator(_node.Paths.EtcdDataDirectory).Stamp(identity);
-        foreach (var component in StoppedManifests.Order)
-        {
-            TemporaryNode.Write(
-                _node.Paths.Manifest($"{component}-r1"),
-                $"metadata: {{name: {component}-r1, labels: {{cpctl.dev/component: {component}}}}}\n"
-            );
-        }
+        _recovery = _node.Recovery;
+        new DataDirectoryValidator(_node.Paths.EtcdDataDirectory).Stamp(MemberIdentity.Load(_node.Paths.MembershipFile));
     }
 
     public bool IsBegun => InPlaceRestoreRecord.TryLoad(_node.Paths) is not null;
 
-    public bool HasOldData => ClusterIn(_node.Paths.EtcdDataDirectory) == Old.ClusterId;
-
-    private string Member => Path.Combine(_node.Paths.EtcdDataDirectory, "member");
+    public bool HasOldData => _node.HasOldData;
 
     private bool HasNewData => ClusterIn(_node.Paths.EtcdDataDirectory) == _recovery.Member.ClusterId;
 
@@ -64,7 +43,7 @@ internal sealed class SimulatedInPlaceRestore : IDisposable
         {
             if (Directory.Exists(_recovery.Files.Building))
                 Directory.Delete(_recovery.Files.Building, recursive: true);
-            Data(_recovery.Files.Building, _recovery.Member);
+            _node.WriteData(_recovery.Files.Building, _recovery.Member);
             progress.Report("built");
             new InPlaceRestoreRecord("backup", "new", 5, [], "built", DateTimeOffset.UnixEpoch).Save(_node.Paths);
         }
@@ -99,7 +78,7 @@ internal sealed class SimulatedInPlaceRestore : IDisposable
     {
         var archived = Directory.Exists(_node.Paths.ArchiveDirectory) ? Directory.GetDirectories(_node.Paths.ArchiveDirectory) : [];
         Assert.True(
-            HasOldData || ClusterIn(_recovery.Files.Leaving) == Old.ClusterId || archived.Any(path => ClusterIn(path) == Old.ClusterId),
+            HasOldData || archived.Prepend(_recovery.Files.Leaving).Any(path => ClusterIn(path) == _node.Old.ClusterId),
             "the data of before is nowhere"
         );
         if (EtcdStarts)
@@ -118,17 +97,7 @@ internal sealed class SimulatedInPlaceRestore : IDisposable
         Assert.Equal(HasNewData ? 5 : 4, MemberIdentity.Load(_node.Paths.MembershipFile).Epoch);
     }
 
-    public void Dispose()
-    {
-        _journal.Dispose();
-        _node.Dispose();
-    }
+    public void Dispose() => _node.Dispose();
 
     private static ulong? ClusterIn(string directory) => WalMetadata.TryRead(directory)?.ClusterId;
-
-    private static void Data(string directory, RestoredMember member)
-    {
-        using var source = new FileByteSource(Path.Combine(AppContext.BaseDirectory, "Data", "snapshot.db"));
-        RestoredDirBuilder.Build(source, directory, member, new RevisionBump(1), (_, _) => RestoreKeyAction.Keep, CancellationToken.None);
-    }
 }

@@ -23,8 +23,8 @@ public sealed class InstallerTemplateTests : IDisposable
     [Fact]
     public void Of_Sealos_KeepsTheImageShimAndTheAuditLog()
     {
-        Mount(Server, "audit", "/etc/kubernetes");
-        Mount(Server, "audit-log", "/var/log/kubernetes");
+        _node.Mount(Server, "audit", "/etc/kubernetes");
+        _node.Mount(Server, "audit-log", "/var/log/kubernetes");
         _node.Write("/etc/kubernetes/policy.yml", Policy);
         _node.SetFlags(Server, "--audit-policy-file=/etc/kubernetes/policy.yml", "--audit-log-path=/var/log/kubernetes/audit.log");
         Kubelet("--runtime-request-timeout=15m --image-service-endpoint=unix:///run/shim.sock", "healthzBindAddress: 0.0.0.0");
@@ -39,7 +39,7 @@ public sealed class InstallerTemplateTests : IDisposable
     [Fact]
     public void Of_KubeKeyOnIpv6_BindsWhereTheProbesAsk()
     {
-        Mount(Manager, "host-time", "/etc/localtime");
+        _node.Mount(Manager, "host-time", "/etc/localtime");
         _node.SetFlags(Manager, "--bind-address=::1", "--cluster-signing-duration=87600h");
         Kubelet("--cgroup-driver=systemd", "evictionSoft: {memory.available: 10%}\nevictionSoftGracePeriod: {memory.available: 2m}");
 
@@ -64,9 +64,9 @@ public sealed class InstallerTemplateTests : IDisposable
     [InlineData("::1", null)]
     public void Of_HardenedKubespray_KeepsItsVolumesAndTheHealthEndpoint(string health, string? expected)
     {
-        Mount(Server, "audit-logs", "/var/log/kubernetes/audit", "/var/log");
-        Mount(Server, "trust", "/opt/trust");
-        Mount(Server, "trust-certs", "/opt/trust/certs");
+        _node.Mount(Server, "audit-logs", "/var/log/kubernetes/audit", "/var/log");
+        _node.Mount(Server, "trust", "/opt/trust");
+        _node.Mount(Server, "trust-certs", "/opt/trust/certs");
         _node.SetFlags(Server, "--audit-log-path=/var/log/server.json", "--request-timeout=120s", "--profiling=False");
         Kubelet("", $"healthzBindAddress: '{health}'\nserverTLSBootstrap: true\nprotectKernelDefaults: true\nreadOnlyPort: 0");
 
@@ -100,13 +100,6 @@ public sealed class InstallerTemplateTests : IDisposable
 
     private static IEnumerable<string> HostPaths(JsonObject spec) =>
         spec["apiServer"]!["extraVolumes"]!.AsArray().Select(volume => $"{volume!["hostPath"]}");
-
-    private void Mount(string component, string name, string host, string? inside = null) => _node.Edit(component, spec =>
-        {
-            spec["volumes"]!.AsArray().Add(JsonNode.Parse($$"""{"name": "{{name}}", "hostPath": {"path": "{{host}}"} }"""));
-            var mount = JsonNode.Parse($$"""{"name": "{{name}}", "mountPath": "{{inside ?? host}}"}""");
-            spec["containers"]![0]!["volumeMounts"]!.AsArray().Add(mount);
-        });
 
     private void Kubelet(string flags, string configuration)
     {

@@ -1,7 +1,6 @@
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Observation;
 using Cpctl.Etcd.Restoration;
 using Cpctl.Recovery.Bundles;
@@ -150,12 +149,7 @@ public sealed class KubeadmBundleTests : IDisposable
 
     private async Task<(string File, KubeadmBackupCollector Backup)> MakeAsync()
     {
-        var source = new ObservedMember(
-            new EtcdMemberListEntry(1, "k1", ["https://10.0.0.1:2380"], ["https://10.0.0.1:2379"], false),
-            new MemberStatus(1, 1, "3.5.30", 1000, 900, 1, 2, 9, 9, false, 8, []),
-            true,
-            null
-        );
+        var source = SampleCluster.Leader("k1");
         var view = new ClusterView { ClusterId = 1, Members = [source] };
         var (file, backup) = (_node.Bundle + ".new", KubeadmBackupCollector.Read(_node.Read(), StoredKubeadmNode.Time));
         var snapshot = await File.ReadAllBytesAsync(_node.Snapshot, Cancellation);

@@ -205,11 +205,7 @@ public sealed class SpecFromKubeadmNodeTests : IDisposable
     {
         _node.Write($"{directory}/audit.conf", "kind: Config");
         _node.SetFlags(Server, $"--audit-webhook-config-file={directory}/audit.conf");
-        _node.Edit(Server, spec =>
-        {
-            spec["volumes"]!.AsArray().Add(JsonNode.Parse($$"""{"name": "hooks", "hostPath": {"path": "{{directory}}"} }"""));
-            spec["containers"]![0]!["volumeMounts"]!.AsArray().Add(JsonNode.Parse($$"""{"name": "hooks", "mountPath": "{{directory}}"}"""));
-        });
+        _node.Mount(Server, "hooks", directory);
 
         var derived = Derive(inPlace: true);
 

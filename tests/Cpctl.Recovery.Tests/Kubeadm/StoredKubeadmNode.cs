@@ -54,6 +54,13 @@ internal sealed class StoredKubeadmNode : IDisposable
                 command.Add((JsonNode)flag);
         });
 
+    public void Mount(string component, string name, string host, string? inside = null) => Edit(component, spec =>
+        {
+            spec["volumes"]!.AsArray().Add(JsonNode.Parse($$"""{"name": "{{name}}", "hostPath": {"path": "{{host}}"} }"""));
+            var mount = JsonNode.Parse($$"""{"name": "{{name}}", "mountPath": "{{inside ?? host}}"}""");
+            spec["containers"]![0]!["volumeMounts"]!.AsArray().Add(mount);
+        });
+
     public void Write(string path, string content) => TemporaryNode.Write(Paths.At(path), content);
 
     public void Dispose() => _folder.Dispose();

@@ -151,7 +151,7 @@ public sealed class ObjectGraphTests
             },
         ];
 
-        var steps = ObjectRestorePlanner.Of([.. objects.Select(obj => new RestoreCandidate(obj, IsSelected: true))], overwrites: false);
+        var steps = PlanOf(objects);
 
         Assert.Equal("Create p, Create q, Create cap, Create web, Create c, Create b, Create a", Text(steps));
     }
@@ -216,7 +216,7 @@ public sealed class ObjectGraphTests
     public void PlanText_ManyObjects_HasALineForEachKindAndEachNote()
     {
         var objects = Enumerable.Range(100, 500).Select(n => Sample.Object($"Secret shop/{n}")).Append(Sample.Object("Job shop/once"));
-        var steps = ObjectRestorePlanner.Of([.. objects.Select(obj => new RestoreCandidate(obj, IsSelected: true))], overwrites: false);
+        var steps = PlanOf(objects);
 
         Assert.EndsWith(
             "secrets (500) in shop: 100, 101, 102, ...\n  create     jobs.batch shop/once: it starts from the beginning\n",
@@ -234,10 +234,7 @@ public sealed class ObjectGraphTests
         var set = Owned("ReplicaSet shop/b", "Deployment a", "spec: {replicas: 3}");
         ObjectJson.Set(set.Json, ["metadata", "annotations", "deployment.kubernetes.io/revision"], revision);
 
-        Assert.Equal(
-            expected,
-            Text(ObjectRestorePlanner.Of([new(owner, IsSelected: true), new(set, IsSelected: true)], overwrites: false))
-        );
+        Assert.Equal(expected, Text(PlanOf(owner, set)));
     }
 
     [Fact]
@@ -249,7 +246,7 @@ public sealed class ObjectGraphTests
             Kind = new("cert-manager.io", "v1", "CertificateRequest", "certificaterequests", IsNamespaced: true),
         };
 
-        var steps = ObjectRestorePlanner.Of([new(owner, IsSelected: true), new(request, IsSelected: true)], overwrites: false);
+        var steps = PlanOf(owner, request);
 
         Assert.Equal("Leave b, Create a", Text(steps));
     }
@@ -261,6 +258,9 @@ public sealed class ObjectGraphTests
         var reference = $"kind: {parts[0]}, name: {parts[1]}, uid: {parts[1]}, controller: true";
         return Sample.Object(name, fields, $"uid: {uid}, ownerReferences: [{{{reference}}}]");
     }
+
+    private static IReadOnlyList<ObjectRestoreStep> PlanOf(params IEnumerable<ApiObject> selected) =>
+        ObjectRestorePlanner.Of([.. selected.Select(obj => new RestoreCandidate(obj, IsSelected: true))], overwrites: false);
 
     private static string Text(IEnumerable<ObjectRestoreStep> steps) =>
         string.Join(", ", steps.Select(step => $"{step.Action} {step.Past.Name.Name}"));

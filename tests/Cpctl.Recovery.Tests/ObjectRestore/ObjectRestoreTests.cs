@@ -58,8 +58,7 @@ public sealed class ObjectRestoreTests
     [Fact]
     public async Task Restore_OwnerIsRefused_TheRestIsCreatedAndARepetitionLinksIt()
     {
-        _live.Refuse = (method, path, _) =>
-            (method, path) == ("POST", _widget.Kind.Path("shop")) ? (HttpStatusCode.Forbidden, "denied") : null;
+        DenyCreation(_widget.Kind.Path("shop"));
         Assert.Contains("refused    widgets.example.com shop/w: denied", await RestoreAsync(), StringComparison.Ordinal);
         Assert.Empty(_live[_secret].Owners);
         _live.Refuse = (_, _, _) => null;
@@ -72,8 +71,7 @@ public sealed class ObjectRestoreTests
     [Fact]
     public async Task Restore_SecretIsRefused_ItsOwnerWaitsSoThatNoOperatorMakesAnother()
     {
-        _live.Refuse = (method, path, _) =>
-            (method, path) == ("POST", _secret.Kind.Path("shop")) ? (HttpStatusCode.Forbidden, "denied") : null;
+        DenyCreation(_secret.Kind.Path("shop"));
         Assert.Contains("widgets.example.com shop/w: it needs secrets shop/password", await RestoreAsync(), StringComparison.Ordinal);
         _live.Refuse = (_, _, _) => null;
 
@@ -117,7 +115,7 @@ public sealed class ObjectRestoreTests
     [Fact]
     public async Task Restore_NamespaceIsRefused_ItsObjectsAreNotTried()
     {
-        _live.Refuse = (method, path, _) => (method, path) == ("POST", "/api/v1/namespaces") ? (HttpStatusCode.Forbidden, "denied") : null;
+        DenyCreation("/api/v1/namespaces");
 
         Assert.Contains("configmaps shop/settings: it needs namespaces shop", await RestoreAsync(), StringComparison.Ordinal);
     }
@@ -371,6 +369,9 @@ public sealed class ObjectRestoreTests
         Assert.Equal(ExitCode.Refused, error.Code);
     }
 
+    private void DenyCreation(string collection) =>
+        _live.Refuse = (method, path, _) => (method, path) == ("POST", collection) ? (HttpStatusCode.Forbidden, "denied") : null;
+
     private async Task<string> RestoreAsync(ObjectSelection? selection = null) => await RunAsync(await PlanAsync(selection));
 
     private async Task<IReadOnlyList<ObjectRestoreStep>> PlanAsync(
@@ -381,16 +382,10 @@ public sealed class ObjectRestoreTests
     {
         using var past = _past.Connect();
         using var live = _live.Connect();
-        var objects = await SelectedBackupObjects.ReadAsync(
-            new BackupApiConnection(past, "the backup", null),
-            selection ?? Sample.Selection("shop"),
-            into,
-            Cancellation
-        );
-        return ObjectRestorePlanner.Of(
-            await new RestoredObjectWriter(live, objects.Kinds, TimeProvider.System).ObserveAsync(objects.Candidates, Cancellation),
-            overwrites
-        );
+        var backup = new BackupApiConnection(past, "the backup", null);
+        var objects = await SelectedBackupObjects.ReadAsync(backup, selection ?? Sample.Selection("shop"), into, Cancellation);
+        var writer = new RestoredObjectWriter(live, objects.Kinds, TimeProvider.System);
+        return ObjectRestorePlanner.Of(await writer.ObserveAsync(objects.Candidates, Cancellation), overwrites);
     }
 
     private async Task<string> RunAsync(IReadOnlyList<ObjectRestoreStep> plan, TimeProvider? time = null, bool keepsStatus = false)

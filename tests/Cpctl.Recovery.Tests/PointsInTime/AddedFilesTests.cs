@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Age;
 using Cpctl.Recovery.Bundles;
-using Cpctl.Recovery.Deletions;
 using Cpctl.Recovery.PointsInTime;
 using Cpctl.Recovery.Segments;
 using Cpctl.Recovery.Tests.Age;
@@ -15,7 +14,7 @@ public sealed class AddedFilesTests
 {
     private const string Copy = "cpctl-20270101T000000Z-cp1.tar";
 
-    private static readonly SignerSet Stranger = SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System);
+    private static readonly SignerSet Stranger = SampleCluster.NewSigners();
 
     [Theory]
     [InlineData("epoch", "99")]
@@ -25,10 +24,10 @@ public sealed class AddedFilesTests
     public async Task Latest_AnOldBundleHasANewRecord_SkipsAndNamesIt(string field, string value)
     {
         using var chain = await StoredChain.CreateAsync();
-        await chain.AddBundleAsync(chain.History with { Epoch = 2, EtcdClusterId = "aa" }, StoredChain.Start.AddMinutes(10));
+        await chain.AddBundleAsync(chain.HistoryOf(2, "aa"), StoredChain.Start.AddMinutes(10));
         CopyBundle(chain, Copy, record => (record[field], record["createdAt"]) = (JsonNode.Parse(value), "2027-01-01T00:00:00Z"));
 
-        using var bundle = await StoredChain.OpenAsync(chain.Place, "latest", chain.KeyFile);
+        using var bundle = await chain.OpenAsync("latest");
 
         Assert.Equal(2, bundle.Report.Manifest.Cluster.Epoch);
         Assert.Contains($"skipped {Copy} (", bundle.Moment!.Derivation, StringComparison.Ordinal);
@@ -39,15 +38,15 @@ public sealed class AddedFilesTests
     {
         var cancellation = TestContext.Current.CancellationToken;
         using var chain = await StoredChain.CreateAsync();
-        var path = await chain.AddBundleAsync(chain.History with { Epoch = 2, EtcdClusterId = "aa" }, StoredChain.Start.AddMinutes(10));
+        var path = await chain.AddBundleAsync(chain.HistoryOf(2, "aa"), StoredChain.Start.AddMinutes(10));
         var content = Sealed.Of(await File.ReadAllBytesAsync(path, cancellation), AgeIdentity.Create());
         var json = await File.ReadAllBytesAsync(path + ".json", cancellation);
         var changed = BundleMetadata.TryParse(json)! with { SizeBytes = content.Length };
         await File.WriteAllBytesAsync(path, content, cancellation);
         await File.WriteAllBytesAsync(path + ".json", SignedJson.Sign(changed.ToJson(), BundleMetadata.SignedAs, Stranger), cancellation);
 
-        using var latest = await StoredChain.OpenAsync(chain.Place, "latest", chain.KeyFile);
-        using var earlier = await StoredChain.OpenAsync(chain.Place, "12", chain.KeyFile);
+        using var latest = await chain.OpenAsync("latest");
+        using var earlier = await chain.OpenAsync("12");
 
         Assert.Equal(14, latest.Revision);
         Assert.EndsWith(
@@ -73,14 +72,8 @@ public sealed class AddedFilesTests
         chain.Write(chain.History, name, []);
         var lines = new List<string>();
 
-        using var bundle = await StoredChain.OpenAsync(chain.Place, "latest", chain.KeyFile);
-        await new BackupChangeLog(StoredChain.Access, lines.Add).ListAsync(
-            new(chain.Place, null, [chain.KeyFile]),
-            null,
-            new([], [], []),
-            change => lines.Add(change.Name),
-            TestContext.Current.CancellationToken
-        );
+        using var bundle = await chain.OpenAsync("latest");
+        await chain.ListChangesAsync(change => lines.Add(change.Name), lines.Add);
 
         Assert.Equal((14, StoredChain.TimeOf(14)), (bundle.Revision, bundle.Time));
         Assert.EndsWith(
@@ -99,16 +92,16 @@ public sealed class AddedFilesTests
         {
             var random = new Random(seed);
             using var chain = await StoredChain.CreateAsync();
-            var second = chain.History with { Epoch = 2, EtcdClusterId = "aa" };
+            var second = chain.HistoryOf(2, "aa");
             await chain.AddBundleAsync(second, StoredChain.TimeOf(40));
             List<Segment> genuine = [.. chain.Segments, chain.AddSegment(second, StoredChain.TimeOf(50))];
             EtcdLineage[] histories = [chain.History, second, second with { Epoch = 7, EtcdClusterId = "ff" }];
             for (var count = 0; count < 8; count++)
                 AddFile(chain, genuine, histories[random.Next(3)], random);
 
-            using var latest = await StoredChain.OpenAsync(chain.Place, "latest", chain.KeyFile);
-            using var byTime = await StoredChain.OpenAsync(chain.Place, "2026-01-02T03:05:41Z", chain.KeyFile);
-            using var byRevision = await StoredChain.OpenAsync(chain.Place, "13", chain.KeyFile);
+            using var latest = await chain.OpenAsync("latest");
+            using var byTime = await chain.OpenAsync("2026-01-02T03:05:41Z");
+            using var byRevision = await chain.OpenAsync("13");
 
             var found = new[] { latest, byTime, byRevision }.Select(one => $"{one.Report.Manifest.Cluster.Epoch}/{one.Revision}");
             Assert.Equal($"seed {seed}: 2/10 1/12 1/13", $"seed {seed}: {string.Join(' ', found)}");

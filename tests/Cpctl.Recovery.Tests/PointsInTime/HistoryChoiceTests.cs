@@ -1,6 +1,5 @@
 using Cpctl.Api.Contract;
 using Cpctl.Recovery.PointsInTime;
-using Cpctl.Recovery.Segments;
 
 namespace Cpctl.Recovery.Tests.PointsInTime;
 
@@ -10,13 +9,6 @@ public sealed class HistoryChoiceTests
 {
     private static DateTimeOffset At(int minutes) => StoredChain.Start.AddMinutes(minutes);
 
-    private static EtcdLineage Epoch(StoredChain chain, long epoch, string etcd) =>
-        chain.History with
-        {
-            Epoch = epoch,
-            EtcdClusterId = etcd,
-        };
-
     [Theory]
     [InlineData(4, false)]
     [InlineData(3, true)]
@@ -24,12 +16,12 @@ public sealed class HistoryChoiceTests
     public async Task Latest_HistoriesFollowEachOther_IsTheLastInTime(long epoch, bool namesTheOther)
     {
         using var chain = await StoredChain.CreateAsync();
-        await chain.AddBundleAsync(Epoch(chain, 3, "aa"), At(10));
-        chain.AddSegment(Epoch(chain, 3, "aa"), At(11));
-        await chain.AddBundleAsync(Epoch(chain, epoch, "bb"), At(20));
-        chain.AddSegment(Epoch(chain, epoch, "bb"), At(21));
+        await chain.AddBundleAsync(chain.HistoryOf(3, "aa"), At(10));
+        chain.AddSegment(chain.HistoryOf(3, "aa"), At(11));
+        await chain.AddBundleAsync(chain.HistoryOf(epoch, "bb"), At(20));
+        chain.AddSegment(chain.HistoryOf(epoch, "bb"), At(21));
 
-        using var bundle = await StoredChain.OpenAsync(chain.Place, "latest", chain.KeyFile);
+        using var bundle = await chain.OpenAsync("latest");
 
         Assert.Equal(("bb", At(21)), (bundle.Report.Manifest.Cluster.EtcdClusterId, bundle.Time));
         Assert.Equal(
@@ -47,12 +39,12 @@ public sealed class HistoryChoiceTests
     public async Task Open_TwoHistoriesHaveTheMoment_IsRefusedWithABundleOfEach(string at, int secondEnds)
     {
         using var chain = await StoredChain.CreateAsync(segments: 0);
-        var first = await chain.AddBundleAsync(Epoch(chain, 2, "aa"), At(10));
-        chain.AddSegment(Epoch(chain, 2, "aa"), At(20));
-        var second = await chain.AddBundleAsync(Epoch(chain, 3, "bb"), At(11));
-        chain.AddSegment(Epoch(chain, 3, "bb"), At(secondEnds));
+        var first = await chain.AddBundleAsync(chain.HistoryOf(2, "aa"), At(10));
+        chain.AddSegment(chain.HistoryOf(2, "aa"), At(20));
+        var second = await chain.AddBundleAsync(chain.HistoryOf(3, "bb"), At(11));
+        chain.AddSegment(chain.HistoryOf(3, "bb"), At(secondEnds));
 
-        var error = await Assert.ThrowsAsync<CpctlException>(() => StoredChain.OpenAsync(chain.Place, at, chain.KeyFile));
+        var error = await Assert.ThrowsAsync<CpctlException>(() => chain.OpenAsync(at));
 
         Assert.Equal(ExitCode.Refused, error.Code);
         Assert.Contains(
@@ -72,9 +64,9 @@ public sealed class HistoryChoiceTests
     public async Task Latest_IsResumedAndAnEarlierHistoryHasItsRevision_IsTheSameMoment()
     {
         using var chain = await StoredChain.CreateAsync();
-        await chain.AddBundleAsync(Epoch(chain, 2, "bb"), At(20));
-        chain.AddSegment(Epoch(chain, 2, "bb"), At(21));
-        using var begun = await StoredChain.OpenAsync(chain.Place, "latest", chain.KeyFile);
+        await chain.AddBundleAsync(chain.HistoryOf(2, "bb"), At(20));
+        chain.AddSegment(chain.HistoryOf(2, "bb"), At(21));
+        using var begun = await chain.OpenAsync("latest");
 
         var source = PointInTimeReader.ResumedSource(new(chain.Place, "latest", [chain.KeyFile]), begun.Display);
         using var resumed = await PointInTimeReader.OpenAsync(StoredChain.Access, source, TestContext.Current.CancellationToken);
@@ -87,15 +79,15 @@ public sealed class HistoryChoiceTests
     public async Task Latest_ALaterEpochHasNoBundle_SaysSo()
     {
         using var chain = await StoredChain.CreateAsync();
-        chain.AddSegment(Epoch(chain, 2, "aa"), At(10));
+        chain.AddSegment(chain.HistoryOf(2, "aa"), At(10));
 
-        var error = await Assert.ThrowsAsync<CpctlException>(() => StoredChain.OpenAsync(chain.Place, "latest", chain.KeyFile));
+        var error = await Assert.ThrowsAsync<CpctlException>(() => chain.OpenAsync("latest"));
 
         Assert.Equal("epoch 2 has changes until 2026-01-02T03:15:00Z, but no bundle that they follow", error.Why);
         Assert.Contains("use --at 14.", error.Remedy, StringComparison.Ordinal);
-        using var earlier = await StoredChain.OpenAsync(chain.Place, "14", chain.KeyFile);
-        await chain.AddBundleAsync(Epoch(chain, 3, "bb"), At(20));
-        using var later = await StoredChain.OpenAsync(chain.Place, "latest", chain.KeyFile);
+        using var earlier = await chain.OpenAsync("14");
+        await chain.AddBundleAsync(chain.HistoryOf(3, "bb"), At(20));
+        using var later = await chain.OpenAsync("latest");
         Assert.Equal((1, 3), (earlier.Report.Manifest.Cluster.Epoch, later.Report.Manifest.Cluster.Epoch));
     }
 
@@ -105,9 +97,9 @@ public sealed class HistoryChoiceTests
     public async Task Latest_TheNewestBundleIsDamaged_DoesNotFallBackToOlderData(bool isTruncated)
     {
         using var chain = await StoredChain.CreateAsync();
-        Damage(await chain.AddBundleAsync(Epoch(chain, 2, "aa"), At(10)), isTruncated);
+        Damage(await chain.AddBundleAsync(chain.HistoryOf(2, "aa"), At(10)), isTruncated);
 
-        var error = await Assert.ThrowsAsync<CpctlException>(() => StoredChain.OpenAsync(chain.Place, "latest", chain.KeyFile));
+        var error = await Assert.ThrowsAsync<CpctlException>(() => chain.OpenAsync("latest"));
 
         Assert.EndsWith("cpctl-20260102T031405Z-cp1.tar is damaged", error.What, StringComparison.Ordinal);
         Assert.EndsWith("use --at 14.", error.Remedy, StringComparison.Ordinal);
@@ -119,7 +111,7 @@ public sealed class HistoryChoiceTests
         using var chain = await StoredChain.CreateAsync();
         Damage(await chain.AddBundleAsync(chain.History, StoredChain.Start.AddSeconds(1)), isTruncated: false);
 
-        using var bundle = await StoredChain.OpenAsync(chain.Place, "latest", chain.KeyFile);
+        using var bundle = await chain.OpenAsync("latest");
 
         Assert.Equal(14, bundle.Revision);
         Assert.Contains("skipped cpctl-20260102T030406Z-cp1.tar (", bundle.Moment!.Derivation, StringComparison.Ordinal);

@@ -1,10 +1,7 @@
-using System.Formats.Tar;
-using System.IO.Compression;
 using System.Text;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract;
 using Cpctl.Etcd.Restoration;
-using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Deletions;
 using Cpctl.Recovery.PointsInTime;
@@ -30,7 +27,7 @@ public sealed class PointInTimeReaderTests
     {
         using var chain = await StoredChain.CreateAsync();
 
-        using var bundle = await StoredChain.OpenAsync(chain.Place, at, chain.KeyFile);
+        using var bundle = await chain.OpenAsync(at);
 
         Assert.Equal((revision, objects), (bundle.Revision, Later(bundle)));
         Assert.StartsWith(at == $"{revision}" ? $"revision {at}," : at, bundle.Moment!.Derivation, StringComparison.Ordinal);
@@ -46,7 +43,7 @@ public sealed class PointInTimeReaderTests
     {
         using var chain = await StoredChain.CreateAsync();
 
-        var error = await Assert.ThrowsAsync<CpctlException>(() => StoredChain.OpenAsync(chain.Place, at, chain.KeyFile));
+        var error = await Assert.ThrowsAsync<CpctlException>(() => chain.OpenAsync(at));
 
         Assert.Equal(ExitCode.BadInput, error.Code);
         Assert.StartsWith(why, error.Why, StringComparison.Ordinal);
@@ -69,7 +66,7 @@ public sealed class PointInTimeReaderTests
         File.Delete(file);
         var other = fault switch
         {
-            "forged" => chain.Seal(1, by: SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System)),
+            "forged" => chain.Seal(1, by: SampleCluster.NewSigners()),
             "foreign" => chain.Seal(1, header => header with { History = chain.History with { Epoch = 2 } }),
             "newer" => chain.Seal(1, header => header with { FormatVersion = 2 }),
             "relinked" => chain.Seal(1, header => header with { Previous = header.Previous![..8] + new string('0', 56) }),
@@ -91,13 +88,13 @@ public sealed class PointInTimeReaderTests
             await File.WriteAllBytesAsync(file, changed, Cancellation);
         }
 
-        var error = await Assert.ThrowsAsync<CpctlException>(() => StoredChain.OpenAsync(chain.Place, "latest", chain.KeyFile));
+        var error = await Assert.ThrowsAsync<CpctlException>(() => chain.OpenAsync("latest"));
 
         Assert.Equal(ExitCode.Failed, error.Code);
         Assert.Contains(why, error.Why, StringComparison.Ordinal);
         Assert.Contains(fault == "missing" ? "after revision 10" : "/000000000010-000000000012-", error.Why, StringComparison.Ordinal);
         Assert.StartsWith("The last moment before that is 2026-01-02T03:05:20.000Z: use --at 10.", error.Remedy, StringComparison.Ordinal);
-        using var reachable = await StoredChain.OpenAsync(chain.Place, "10", chain.KeyFile);
+        using var reachable = await chain.OpenAsync("10");
         Assert.Equal("s10", Later(reachable));
     }
 
@@ -110,7 +107,7 @@ public sealed class PointInTimeReaderTests
         var text = await File.ReadAllTextAsync(record, Cancellation);
         await File.WriteAllTextAsync(record, text.Replace("\"revision\": 8", "\"revision\": 10", StringComparison.Ordinal), Cancellation);
 
-        var error = await Assert.ThrowsAsync<CpctlException>(() => StoredChain.OpenAsync(chain.Place, "latest", chain.KeyFile));
+        var error = await Assert.ThrowsAsync<CpctlException>(() => chain.OpenAsync("latest"));
 
         Assert.Contains("it has revision 8 of etcd 6e3bd23ae5f1eae0", error.Why, StringComparison.Ordinal);
         Assert.EndsWith("unlike its record", error.Why, StringComparison.Ordinal);
@@ -135,21 +132,9 @@ public sealed class PointInTimeReaderTests
     public async Task Open_StoredSegmentsOfFormat1_HasTheirKeys()
     {
         var folder = TemporaryFolder.Create();
-        await using (
-            var archive = new GZipStream(
-                File.OpenRead(Path.Combine(AppContext.BaseDirectory, "Data", "segments-format-1-test-keys-only.tar.gz")),
-                CompressionMode.Decompress
-            )
-        )
-        {
-            await TarFile.ExtractToDirectoryAsync(archive, folder.FullName, overwriteFiles: false, Cancellation);
-        }
+        var (place, keyFile) = await StoredChain.ExtractFormat1Async(folder.FullName);
 
-        using var bundle = await StoredChain.OpenAsync(
-            Path.Combine(folder.FullName, "backups"),
-            "latest",
-            Path.Combine(folder.FullName, "key")
-        );
+        using var bundle = await StoredChain.OpenAsync(place, "latest", keyFile);
 
         var keys = new List<string>();
         SnapshotKeyReader.Visit(
@@ -202,13 +187,7 @@ public sealed class PointInTimeReaderTests
         File.Delete(chain.FileOf(chain.Segments[1]));
         var notes = new List<string>();
 
-        await new BackupChangeLog(StoredChain.Access, notes.Add).ListAsync(
-            new(chain.Place, null, [chain.KeyFile]),
-            null,
-            new([], [], []),
-            _ => { },
-            Cancellation
-        );
+        await chain.ListChangesAsync(_ => { }, notes.Add);
 
         Assert.StartsWith("the changes after revision 10 are not listed", Assert.Single(notes), StringComparison.Ordinal);
     }

@@ -1,3 +1,5 @@
+using System.Formats.Tar;
+using System.IO.Compression;
 using System.Security.Cryptography;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Database;
@@ -6,6 +8,7 @@ using Cpctl.NodeLocal.Tests.Host;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Age;
 using Cpctl.Recovery.Bundles;
+using Cpctl.Recovery.Deletions;
 using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.PointsInTime;
 using Cpctl.Recovery.Segments;
@@ -60,6 +63,22 @@ internal sealed class StoredChain : IDisposable
             chain.Segments.Add(chain.Store(chain.Seal(index)));
         return chain;
     }
+
+    /// <summary>Unpacks the stored backups of format 1, and returns the paths of their directory and their key.</summary>
+    public static async Task<(string Place, string KeyFile)> ExtractFormat1Async(string folder)
+    {
+        var stored = Path.Combine(AppContext.BaseDirectory, "Data", "segments-format-1-test-keys-only.tar.gz");
+        await using var archive = new GZipStream(File.OpenRead(stored), CompressionMode.Decompress);
+        await TarFile.ExtractToDirectoryAsync(archive, folder, overwriteFiles: false, Cancellation);
+        return (Path.Combine(folder, "backups"), Path.Combine(folder, "key"));
+    }
+
+    public EtcdLineage HistoryOf(long epoch, string etcdClusterId) => new(Signers.ClusterId, etcdClusterId, epoch);
+
+    public Task<OpenedBundle> OpenAsync(string at) => OpenAsync(Place, at, KeyFile);
+
+    public Task ListChangesAsync(Action<ObjectChange> show, Action<string> note) =>
+        new BackupChangeLog(Access, note).ListAsync(new(Place, null, [KeyFile]), null, new([], [], []), show, Cancellation);
 
     /// <summary>Stores the sample bundle as one of a history, and returns its path.</summary>
     public async Task<string> AddBundleAsync(EtcdLineage history, DateTimeOffset verified)

@@ -46,22 +46,16 @@ public sealed class QuorumObservationsTests
     [MemberData(nameof(Cases))]
     public void ToSituation_WhatWasFound_CountsWhoeverIsThere(string about, string stored, string found, bool isRefused, string absent)
     {
-        var situation = Facts(stored, found).ToSituation();
+        var facts = Facts(stored, found);
 
-        Assert.True(
-            isRefused == (QuorumRecoveryRule.Objection(situation, new QuorumRecoveryConfirmation(false, [])) is { Code: ExitCode.Refused }),
-            about
-        );
-        Assert.Equal(absent, string.Join(' ', situation.Absent));
+        Assert.True(isRefused == (Objection(facts) is { Code: ExitCode.Refused }), about);
+        Assert.Equal(absent, string.Join(' ', facts.ToSituation().Absent));
     }
 
     [Fact]
     public void ToSituation_ConfirmedWithAllOthersNamed_IsRefusedAllTheSame()
     {
-        var objection = QuorumRecoveryRule.Objection(
-            Facts("1 2 3", "2:tls 3:tls").ToSituation(),
-            new QuorumRecoveryConfirmation(true, ["cp2", "cp3"])
-        );
+        var objection = Objection(Facts("1 2 3", "2:tls 3:tls"), "cp2", "cp3");
 
         Assert.Equal(ExitCode.Refused, objection?.Code);
         Assert.Contains(Tls, objection!.Why, StringComparison.Ordinal);
@@ -69,35 +63,15 @@ public sealed class QuorumObservationsTests
 
     [Fact]
     public void ToSituation_TheEndpointServes_IsRefused() =>
-        Assert.Equal(
-            ExitCode.Refused,
-            QuorumRecoveryRule
-                .Objection(
-                    (Facts("1 2 3", "") with { Serving = "the endpoint answers" }).ToSituation(),
-                    new QuorumRecoveryConfirmation(true, ["cp2", "cp3"])
-                )
-                ?.Code
-        );
+        Assert.Equal(ExitCode.Refused, Objection(Facts("1 2 3", "") with { Serving = "the endpoint answers" }, "cp2", "cp3")?.Code);
 
     [Fact]
     public void ToSituation_OwnAddresses_AreNoStrangers()
     {
         var facts = Facts("1 2 3", "") with { OwnHosts = ["10.0.0.1"] };
+        var own = new EndpointObservation("https://10.0.0.1:12379", true, null, null, false, "busy");
 
-        Assert.Empty(
-            (
-                facts with
-                {
-                    Observations =
-                    [
-                        .. facts.Observations,
-                        new EndpointObservation("https://10.0.0.1:12379", true, null, null, false, "busy"),
-                    ],
-                }
-            )
-                .ToSituation()
-                .UnknownHosts
-        );
+        Assert.Empty((facts with { Observations = [.. facts.Observations, own] }).ToSituation().UnknownHosts);
     }
 
     [Fact]
@@ -121,11 +95,11 @@ public sealed class QuorumObservationsTests
                     others.Select((kind, i) => kind == 0 ? "" : $"{i + 2}:{new[] { "answers", "tls", "peer", "foreign" }[kind - 1]}")
                 );
                 var there = 1 + others.Count(kind => kind is 1 or 2 or 3);
-                return (
-                        QuorumRecoveryRule.Objection(Facts(stored, found).ToSituation(), new QuorumRecoveryConfirmation(false, []))
-                        is not null
-                    ) == (there > (others.Length + 1) / 2);
+                return (Objection(Facts(stored, found)) is not null) == (there > (others.Length + 1) / 2);
             });
+
+    private static CpctlException? Objection(QuorumObservations facts, params string[] confirmedOff) =>
+        QuorumRecoveryRule.Objection(facts.ToSituation(), new QuorumRecoveryConfirmation(confirmedOff.Length > 0, confirmedOff));
 
     private static QuorumObservations Facts(string stored, string found, ulong committed = 90) =>
         new(

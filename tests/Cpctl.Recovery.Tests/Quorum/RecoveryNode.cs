@@ -12,18 +12,19 @@ namespace Cpctl.Recovery.Tests.Quorum;
 /// <summary>A node with etcd's data and manifests, whose quorum is lost; nothing runs on it.</summary>
 internal sealed class RecoveryNode : IDisposable
 {
-    private readonly TemporaryNode _node = new();
+    private readonly TemporaryNode _node;
     private readonly PhaseJournal _journal;
 
     /// <param name="ip">The node's; 127.0.0.1 for tests that are asked there.</param>
-    public RecoveryNode(string ip = "127.0.0.1")
+    public RecoveryNode(string ip = "127.0.0.1", bool inMemory = false)
     {
+        _node = new TemporaryNode(inMemory);
         Identity = new NodeIdentity("cp1", ip, NodeRole.ControlPlane, Guid.NewGuid(), $"{ip}:1");
         Old = new RestoredMember("cp1", $"https://{ip}:2380", "old");
         _journal = new PhaseJournal(_node.Paths.RecoveryJournal, TimeProvider.System);
         Recovery = new RecoveryContext("new", Identity, _journal, _node.Paths, new FakeHost(), new FakeCri(), TimeProvider.System);
         Identity.Save(_node.Paths);
-        Data(_node.Paths.EtcdDataDirectory);
+        WriteData(_node.Paths.EtcdDataDirectory, Old);
         MemberIdentity.First("cp1", Old.PeerUrl, 4, Old.Token).Save(_node.Paths.MembershipFile);
         foreach (var component in StoppedManifests.Order)
         {
@@ -53,23 +54,24 @@ internal sealed class RecoveryNode : IDisposable
         Record.Save(Paths);
         foreach (var component in StoppedManifests.Order)
             new StoppedManifests(Paths, Recovery.Files).TakeAway(component);
-        Data(Recovery.Files.Copy);
+        WriteData(Recovery.Files.Copy, Old);
         File.WriteAllText(Recovery.Files.Replayed, "1");
+    }
+
+    /// <summary>Fills a data directory with the sample snapshot, as the data of a member.</summary>
+    public void WriteData(string directory, RestoredMember member)
+    {
+        var built = Path.Combine(Paths.Root, "built");
+        using var source = new FileByteSource(Path.Combine(AppContext.BaseDirectory, "Data", "snapshot.db"));
+        RestoredDirBuilder.Build(source, built, member, new RevisionBump(1), (_, _) => RestoreKeyAction.Keep, CancellationToken.None);
+        Directory.CreateDirectory(directory);
+        Directory.Move(Path.Combine(built, "member"), Path.Combine(directory, "member"));
+        Directory.Delete(built);
     }
 
     public void Dispose()
     {
         _journal.Dispose();
         _node.Dispose();
-    }
-
-    private void Data(string directory)
-    {
-        var built = Path.Combine(Paths.Root, "built");
-        using var source = new FileByteSource(Path.Combine(AppContext.BaseDirectory, "Data", "snapshot.db"));
-        RestoredDirBuilder.Build(source, built, Old, new RevisionBump(1), (_, _) => RestoreKeyAction.Keep, CancellationToken.None);
-        Directory.CreateDirectory(directory);
-        Directory.Move(Path.Combine(built, "member"), Path.Combine(directory, "member"));
-        Directory.Delete(built);
     }
 }

@@ -44,9 +44,7 @@ public sealed class BackupSecretReaderTests
         if (isEncrypted)
             value = Stored.Encrypt(Key, value, Place);
 
-        var read = RevisionSecret.Read(
-            BackupSecretReader.Open("revision-7", Encoding.UTF8.GetBytes(Place), value, new EtcdValueDecryptor([Key]))
-        );
+        var read = RevisionSecret.Read(Open(value, [Key]));
 
         Assert.Equal(Last.Content.Files, read.Content.Files);
     }
@@ -70,14 +68,9 @@ public sealed class BackupSecretReaderTests
     {
         var value = Stored.Encrypt(Key, Stored.SecretWith("revision.json", []), Place);
 
-        Assert.Contains(
-            "no key",
-            Assert
-                .Throws<InvalidDataException>(() =>
-                    BackupSecretReader.Open("revision-7", Encoding.UTF8.GetBytes(Place), value, new EtcdValueDecryptor([]))
-                )
-                .Message,
-            StringComparison.Ordinal
-        );
+        Assert.Contains("no key", Assert.Throws<InvalidDataException>(() => Open(value, [])).Message, StringComparison.Ordinal);
     }
+
+    private static Secret Open(byte[] value, EncryptionKey[] keys) =>
+        BackupSecretReader.Open("revision-7", Encoding.UTF8.GetBytes(Place), value, new EtcdValueDecryptor(keys));
 }

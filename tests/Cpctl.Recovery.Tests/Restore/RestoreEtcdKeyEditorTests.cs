@@ -11,9 +11,12 @@ namespace Cpctl.Recovery.Tests.Restore;
 [Trait("Category", "Unit")]
 public sealed class RestoreEtcdKeyEditorTests
 {
+    private const string ClusterKey = "/registry/cpctl.dev/controlplanes/cluster";
+    private const string WorkerKey = "/registry/cpctl.dev/controlplanenodes/w1";
+
     private static readonly ControlPlaneInSnapshot Facts = new(
         new ControlPlane { Status = new ControlPlaneStatus { Etcd = new EtcdClusterStatus { Epoch = 4 } } },
-        [Node("cp1", NodeRoles.ControlPlane), Node("w1", "worker")],
+        [SampleCluster.Node("cp1"), SampleCluster.Node("w1", role: "worker")],
         LatestRevision: 7
     );
 
@@ -21,7 +24,7 @@ public sealed class RestoreEtcdKeyEditorTests
     public void Edit_ControlPlane_LeadsHereAndForgetsTheOldMachines()
     {
         var edited = Edit(
-            "/registry/cpctl.dev/controlplanes/cluster",
+            ClusterKey,
             """
             {"kind":"ControlPlane","metadata":{"name":"cluster","uid":"u","generation":3,"annotations":{"cpctl.dev/rotate":"etcd/1","other":"stays"}},
              "spec":{"version":"v1.20.2","controlPlaneEndpoint":"10.0.0.1:6443","unknownToUs":1,"backup":{"schedule":"0 * * * *"}},
@@ -45,7 +48,6 @@ public sealed class RestoreEtcdKeyEditorTests
     [InlineData("null", "v1.20.3")]
     public void Edit_ControlPlaneWithUpdates_GoesOnWithTheReleaseThatRanEverywhere(string completed, string version)
     {
-        const string key = "/registry/cpctl.dev/controlplanes/cluster";
         var stored = Encoding.UTF8.GetBytes(
             $$"""
             {"metadata":{"name":"cluster"},"spec":{"version":"v1.20.2","updates":{"source":"https://r.example/index.json"} },
@@ -54,13 +56,9 @@ public sealed class RestoreEtcdKeyEditorTests
               "previous":{"name":"old","kubernetes":"v1.20.3","etcd":"3.5.31","completedAt":"2025-12-01T00:00:00Z"} } } }
             """
         );
-        var facts = ControlPlaneInSnapshot.Of([new(key, stored)]);
+        var facts = ControlPlaneInSnapshot.Of([new(ClusterKey, stored)]);
 
-        var edit = new RestoreEtcdKeyEditor(facts, new RestoredSpec("10.0.0.9:6443", "image", 7, 5)).Edit(
-            Encoding.UTF8.GetBytes(key),
-            stored
-        );
-        var restored = JsonSerializer.Deserialize(edit.Value, ApiJson.Default.ControlPlane)!;
+        var restored = Restored(facts, new RestoredSpec("10.0.0.9:6443", "image", 7, 5), stored);
 
         Assert.Equal((version, version), (facts.ControlPlane.Spec.Version, EffectiveSpec.Of(restored).Spec.Version));
         Assert.Equal("v1.20.2", restored.Spec.Version);
@@ -73,18 +71,16 @@ public sealed class RestoreEtcdKeyEditorTests
     [InlineData("RollingOut", "v1.33.5", "v1.33.5")]
     public void Edit_ControlPlaneWithAHeldVersion_GoesOnWithTheOneThatRan(string reason, string edited, string version)
     {
-        const string key = "/registry/cpctl.dev/controlplanes/cluster";
         var stored = Encoding.UTF8.GetBytes(
             $$"""
             {"spec":{"version":"{{edited}}","images":{"apiServer":"r.example/api:{{edited}}"} },
              "status":{"version":"v1.33.4","conditions":[{"type":"Progressing","status":"False","reason":"{{reason}}"}] } }
             """
         );
-        var facts = ControlPlaneInSnapshot.Of([new(key, stored)]);
+        var facts = ControlPlaneInSnapshot.Of([new(ClusterKey, stored)]);
 
-        var edit = new RestoreEtcdKeyEditor(facts, new RestoredSpec("lb:6443", "image", 7, 5)).Edit(Encoding.UTF8.GetBytes(key), stored);
+        var restored = Restored(facts, new RestoredSpec("lb:6443", "image", 7, 5), stored).Spec;
 
-        var restored = JsonSerializer.Deserialize(edit.Value, ApiJson.Default.ControlPlane)!.Spec;
         foreach (var spec in new[] { facts.ControlPlane.Spec, facts.WrittenSpec, restored })
             Assert.Equal($"{version} r.example/api:{version} 3.5", $"{spec.Version} {spec.Images.ApiServer} {spec.EtcdVersion[..3]}");
     }
@@ -94,21 +90,17 @@ public sealed class RestoreEtcdKeyEditorTests
     [InlineData(false, null)]
     public void Edit_ControlPlaneWithAVirtualAddress_KeepsItOnlyInItsNetwork(bool isInNetwork, string? expected)
     {
-        var edit = new RestoreEtcdKeyEditor(Facts, new RestoredSpec("10.0.0.9:6443", "image", 7, 5, isInNetwork)).Edit(
-            "/registry/cpctl.dev/controlplanes/cluster"u8,
-            """{"spec":{"virtualIP":{"address":"10.0.0.7"}}}"""u8
-        );
+        var stored = """{"spec":{"virtualIP":{"address":"10.0.0.7"}}}"""u8.ToArray();
 
-        Assert.Equal(expected, JsonSerializer.Deserialize(edit.Value, ApiJson.Default.ControlPlane)!.Spec.VirtualIP?.Address);
+        var restored = Restored(Facts, new RestoredSpec("10.0.0.9:6443", "image", 7, 5, isInNetwork), stored);
+
+        Assert.Equal(expected, restored.Spec.VirtualIP?.Address);
     }
 
     [Fact]
     public void Edit_Worker_HasNotTriedThisClustersEndpoint()
     {
-        var edited = Edit(
-            "/registry/cpctl.dev/controlplanenodes/w1",
-            """{"status":{"phase":"Ready","endpoints":[{"endpoint":"lb:6443"}]}}"""
-        );
+        var edited = Edit(WorkerKey, """{"status":{"phase":"Ready","endpoints":[{"endpoint":"lb:6443"}]}}""");
 
         Assert.Equal("""{"status":{"phase":"Ready"}}""", edited?.ToJsonString());
     }
@@ -117,7 +109,7 @@ public sealed class RestoreEtcdKeyEditorTests
     public void Edit_Worker_StaysWithoutWhatItWasAskedToDo()
     {
         var edited = Edit(
-            "/registry/cpctl.dev/controlplanenodes/w1",
+            WorkerKey,
             """
             {"metadata":{"name":"w1"},"spec":{"targetRevision":7,"role":"worker","ip":"10.0.0.5","leave":true,"replacedBy":"w2","restart":{"id":"a"},"reboot":{"id":"c"},"drain":{"state":"Done"},"renewCertificates":{"id":"b"},"retry":2,"poolMachine":{"id":"m"},"workerSettings":"{}"}}
             """
@@ -144,10 +136,7 @@ public sealed class RestoreEtcdKeyEditorTests
     {
         var annotations = string.Join(',', stored.Split(' ').Select(name => $"\"cpctl.dev/{name}\":\"true\""));
 
-        var edited = Edit(
-            "/registry/cpctl.dev/controlplanes/cluster",
-            $$"""{"metadata":{"annotations":{ {{annotations}} } },"spec":{} }"""
-        );
+        var edited = Edit(ClusterKey, $$"""{"metadata":{"annotations":{ {{annotations}} } },"spec":{} }""");
 
         Assert.Equal(kept, string.Join(' ', edited!["metadata"]!["annotations"]!.AsObject().Select(one => one.Key["cpctl.dev/".Length..])));
     }
@@ -156,7 +145,7 @@ public sealed class RestoreEtcdKeyEditorTests
     public void Edit_WorkerThatIsBeingEvicted_StaysEvicted() =>
         Assert.Equal(
             """{"spec":{"leave":true,"evict":true}}""",
-            Edit("/registry/cpctl.dev/controlplanenodes/w1", """{"spec":{"leave":true,"evict":true,"retry":1}}""")!.ToJsonString()
+            Edit(WorkerKey, """{"spec":{"leave":true,"evict":true,"retry":1}}""")!.ToJsonString()
         );
 
     [Theory]
@@ -165,15 +154,8 @@ public sealed class RestoreEtcdKeyEditorTests
     [InlineData("new", "10.0.0.9", false)]
     public void Edit_MachineWasAWorker_DropsThatWorker(string name, string ip, bool isDropped)
     {
-        var worker = Node("w1", NodeRoles.Worker);
-        worker.Spec.Ip = "10.0.0.5";
-        var sut = new RestoreEtcdKeyEditor(
-            Facts with
-            {
-                Nodes = [worker],
-            },
-            new RestoredSpec("lb:6443", "image", 7, 5) { Node = (name, ip) }
-        );
+        var facts = Facts with { Nodes = [SampleCluster.Node("w1", "10.0.0.5", NodeRoles.Worker)] };
+        var sut = new RestoreEtcdKeyEditor(facts, new RestoredSpec("lb:6443", "image", 7, 5) { Node = (name, ip) });
 
         foreach (var folder in new[] { "cpctl.dev/controlplanenodes/", "minions/", "clusterrolebindings/cpctl:agent:" })
             Assert.Equal(isDropped, sut.Edit(Encoding.UTF8.GetBytes($"/registry/{folder}w1"), "{}"u8) == RestoreKeyAction.Drop);
@@ -188,8 +170,13 @@ public sealed class RestoreEtcdKeyEditorTests
         Assert.Equal(RestoreKeyAction.Keep, Raw("/registry/secrets/shop/password", "k8s:enc:secretbox:v1:"));
 
     [Fact]
-    public void Edit_UnreadableControlPlane_NamesIt() =>
-        Assert.Throws<InvalidDataException>(() => Raw("/registry/cpctl.dev/controlplanes/cluster", "not json"));
+    public void Edit_UnreadableControlPlane_NamesIt() => Assert.Throws<InvalidDataException>(() => Raw(ClusterKey, "not json"));
+
+    private static ControlPlane Restored(ControlPlaneInSnapshot facts, RestoredSpec spec, byte[] stored)
+    {
+        var edit = new RestoreEtcdKeyEditor(facts, spec).Edit(Encoding.UTF8.GetBytes(ClusterKey), stored);
+        return JsonSerializer.Deserialize(edit.Value, ApiJson.Default.ControlPlane)!;
+    }
 
     private static JsonNode? Edit(string key, string value) => JsonNode.Parse(Raw(key, value).Value);
 
@@ -198,11 +185,4 @@ public sealed class RestoreEtcdKeyEditorTests
             Encoding.UTF8.GetBytes(key),
             Encoding.UTF8.GetBytes(value)
         );
-
-    private static ControlPlaneNode Node(string name, string role) =>
-        new()
-        {
-            Metadata = new ObjectMeta { Name = name },
-            Spec = new ControlPlaneNodeSpec { Role = role },
-        };
 }

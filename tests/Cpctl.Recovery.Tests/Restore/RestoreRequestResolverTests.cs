@@ -116,10 +116,10 @@ public sealed class RestoreRequestResolverTests : IDisposable
         var moment = Facts(
             1,
             1,
-            Node("cp1", NodeRoles.ControlPlane, "10.9.9.1"),
-            Node("cp2", NodeRoles.ControlPlane, "10.9.9.2"),
-            Node("cp3", NodeRoles.ControlPlane, "fd00::3"),
-            Node("w1", "worker", "10.9.9.4")
+            SampleCluster.Node("cp1", "10.9.9.1"),
+            SampleCluster.Node("cp2", "10.9.9.2"),
+            SampleCluster.Node("cp3", "fd00::3"),
+            SampleCluster.Node("w1", "10.9.9.4", "worker")
         );
 
         var members = OpenedBackup.MembersOf(
@@ -142,7 +142,7 @@ public sealed class RestoreRequestResolverTests : IDisposable
         var old = new RunningSourceClusterState(
             ["https://10.9.9.1:2379"],
             ["10.9.9.1"],
-            Facts(epoch: 5, revision: 9, Node("cp1", NodeRoles.ControlPlane, "10.9.9.1"), Node("cp2", NodeRoles.ControlPlane, "10.9.9.3"))
+            Facts(epoch: 5, revision: 9, SampleCluster.Node("cp1", "10.9.9.1"), SampleCluster.Node("cp2", "10.9.9.3"))
         );
 
         var restored = (await ResolveAsync(old: old)).Record.Restored!;
@@ -157,7 +157,7 @@ public sealed class RestoreRequestResolverTests : IDisposable
     [Fact]
     public async Task Resolve_TheOldClusterHasANodeOfThatName_Refused()
     {
-        var old = new RunningSourceClusterState([], [], Facts(epoch: 3, revision: 7, Node("fresh1", NodeRoles.ControlPlane, "10.9.9.1")));
+        var old = new RunningSourceClusterState([], [], Facts(epoch: 3, revision: 7, SampleCluster.Node("fresh1", "10.9.9.1")));
 
         Assert.Equal(ExitCode.Refused, (await Assert.ThrowsAsync<CpctlException>(() => ResolveAsync(old: old))).Code);
     }
@@ -310,7 +310,7 @@ public sealed class RestoreRequestResolverTests : IDisposable
         string? patch = null
     )
     {
-        var facts = Facts(epoch: 3, revision: 7, Node("cp1", NodeRoles.ControlPlane, "10.9.9.1"), Node("w1", "worker", "10.9.9.2"));
+        var facts = Facts(epoch: 3, revision: 7, SampleCluster.Node("cp1", "10.9.9.1"), SampleCluster.Node("w1", "10.9.9.2", "worker"));
         if (_isOfFirstRelease)
         {
             facts.ControlPlane.Spec.Images.Cpctl = $"local/cpctl:{BuildInfo.Version}-first";
@@ -352,11 +352,4 @@ public sealed class RestoreRequestResolverTests : IDisposable
             nodes,
             revision
         );
-
-    private static ControlPlaneNode Node(string name, string role, string ip) =>
-        new()
-        {
-            Metadata = new ObjectMeta { Name = name },
-            Spec = new ControlPlaneNodeSpec { Role = role, Ip = ip },
-        };
 }

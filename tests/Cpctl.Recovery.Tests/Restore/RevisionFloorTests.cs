@@ -3,7 +3,6 @@ using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Launch;
 using Cpctl.Etcd.Restoration;
 using Cpctl.NodeLocal.Tests.Phases;
-using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Destinations;
 using Cpctl.Recovery.InPlace;
 using Cpctl.Recovery.InPlace.Phases;
@@ -39,9 +38,9 @@ public sealed class RevisionFloorTests : IDisposable
     {
         using var chain = await StoredChain.CreateAsync();
         using var data = new FileByteSource(SampleBundle.Snapshot);
-        chain.AddSegment(chain.History with { Epoch = 3, EtcdClusterId = "aa" }, StoredChain.Start);
-        var stranger = SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, TimeProvider.System);
-        var forged = chain.AddSegment(chain.History with { Epoch = long.MaxValue, EtcdClusterId = "bb" }, StoredChain.Start, stranger);
+        chain.AddSegment(chain.HistoryOf(3, "aa"), StoredChain.Start);
+        var stranger = SampleCluster.NewSigners();
+        var forged = chain.AddSegment(chain.HistoryOf(long.MaxValue, "bb"), StoredChain.Start, stranger);
 
         var floor = await new RevisionFloorReader([chain.Signers], data, TimeProvider.System, _warnings.Add).ReadAsync(
             new(1, 8),
@@ -61,15 +60,7 @@ public sealed class RevisionFloorTests : IDisposable
         using var backup = await OpenAsync();
         var stored = await StoreLaterHistoryAsync(backup);
 
-        var floor = await RevisionFloorReader.ReadAsync(
-            StoredChain.Access,
-            isInTheStore ? stored : _release.Bundle,
-            backup,
-            isInTheStore ? null : SpecOf(Place),
-            null,
-            _warnings.Add,
-            Cancellation
-        );
+        var floor = await ReadFloorAsync(isInTheStore ? stored : _release.Bundle, backup, isInTheStore ? null : SpecOf(Place));
 
         Assert.Equal(new RevisionFloor(9, Highest), floor);
         Assert.Empty(_warnings);
@@ -86,15 +77,7 @@ public sealed class RevisionFloorTests : IDisposable
             CredentialsSecret = new() { Name = "gone" },
         };
 
-        var floor = await RevisionFloorReader.ReadAsync(
-            StoredChain.Access,
-            _release.Bundle,
-            backup,
-            new() { Destination = new() { S3 = s3 } },
-            null,
-            _warnings.Add,
-            Cancellation
-        );
+        var floor = await ReadFloorAsync(_release.Bundle, backup, new() { Destination = new() { S3 = s3 } });
 
         Assert.Equal(new RevisionFloor(1, backup.Bundle.Revision), floor);
         Assert.Matches("may not be above those at s3://blue: .*no Secret cpctl-system/gone", Assert.Single(_warnings));
@@ -144,6 +127,9 @@ public sealed class RevisionFloorTests : IDisposable
     }
 
     private Task<OpenedBackup> OpenAsync() => OpenedBackup.OpenAsync(StoredChain.Access, new(_release.Bundle, null, []), Cancellation);
+
+    private Task<RevisionFloor> ReadFloorAsync(string location, OpenedBackup backup, BackupSpec? spec) =>
+        RevisionFloorReader.ReadAsync(StoredChain.Access, location, backup, spec, null, _warnings.Add, Cancellation);
 
     private async Task<string> StoreLaterHistoryAsync(OpenedBackup backup)
     {

@@ -63,15 +63,8 @@ public sealed class RetentionPlanTests
     public void Remove_AfterAMinorUpgrade_KeepsTheLastBundleOfTheOldVersionForTwoWeeks(int days, string kept)
     {
         StoredBundle[] bundles = [Of(0, 0, "v1.33.4"), Of(1, 0, "v1.33.4"), Of(2, 1, "v1.34.3"), Of(3, days, "v1.34.3")];
-        var rules = new BackupRetention
-        {
-            Last = 1,
-            Hourly = 0,
-            Daily = 0,
-            Weekly = 0,
-        };
 
-        Assert.Equal(kept, Kept(bundles, rules));
+        Assert.Equal(kept, Kept(bundles, StoredBundles.KeepOnlyTheLast));
 
         static StoredBundle Of(int revision, int day, string version)
         {
@@ -160,16 +153,7 @@ public sealed class RetentionPlanTests
             Bundle(now.AddYears(1), "later"),
         ];
 
-        var gone = RetentionPlan.Remove(
-            bundles,
-            new BackupRetention
-            {
-                Last = 1,
-                Daily = 0,
-                Weekly = 0,
-            },
-            now
-        );
+        var gone = RetentionPlan.Remove(bundles, StoredBundles.KeepOnlyTheLast, now);
 
         Assert.Equal(["a"], gone.Select(bundle => bundle.Name));
     }
@@ -179,19 +163,7 @@ public sealed class RetentionPlanTests
     {
         var (real, dated) = (Bundle(Start, "real", revision: 20), Bundle(Start.AddDays(1), "dated", revision: 10));
 
-        Assert.Equal(
-            [dated],
-            RetentionPlan.Remove(
-                [real, dated],
-                new BackupRetention
-                {
-                    Last = 1,
-                    Daily = 0,
-                    Weekly = 0,
-                },
-                Start.AddDays(2)
-            )
-        );
+        Assert.Equal([dated], RetentionPlan.Remove([real, dated], StoredBundles.KeepOnlyTheLast, Start.AddDays(2)));
     }
 
     [Fact]
@@ -232,22 +204,5 @@ public sealed class RetentionPlanTests
         );
 
     private static StoredBundle Bundle(DateTimeOffset moment, string name, long revision = 1) =>
-        new(
-            name,
-            Size,
-            new BundleMetadata
-            {
-                File = name,
-                SizeBytes = Size,
-                Sha256 = "",
-                CreatedAt = moment,
-                VerifiedAt = moment,
-                Cluster = Guid.Empty,
-                Node = "cp1",
-                Revision = revision,
-                Hash = "0",
-                TotalKeys = 1,
-                Encrypted = true,
-            }
-        );
+        new(name, Size, StoredBundles.Record(name, Size, moment, revision));
 }

@@ -1,4 +1,3 @@
-using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.PointsInTime;
 using Cpctl.Recovery.Retention;
 using Cpctl.Recovery.Segments;
@@ -57,23 +56,7 @@ public sealed class RetentionWindowPlannerTests
         var baseBackups =
             from file in bundles.Split(' ')
             let revision = long.Parse(file.TrimEnd('?'))
-            select new BaseBackup(
-                new BundleMetadata
-                {
-                    File = file,
-                    SizeBytes = 1,
-                    Sha256 = "",
-                    CreatedAt = At(revision),
-                    VerifiedAt = At(revision),
-                    Cluster = Guid.Empty,
-                    Node = "cp1",
-                    Revision = revision,
-                    Hash = "",
-                    TotalKeys = 1,
-                    Encrypted = true,
-                },
-                chains
-            );
+            select new BaseBackup(StoredBundles.Record(file, size: 1, At(revision), revision), chains);
         return new RetentionWindowPlanner(new BackupCatalog([.. baseBackups]), start is null ? null : At(start.Value), record =>
             !record.File.EndsWith('?')
         );

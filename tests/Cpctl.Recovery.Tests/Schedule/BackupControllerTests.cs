@@ -13,6 +13,8 @@ public sealed class BackupControllerTests
     private readonly FakeKubernetes _api = new() { HasSilentWatches = true };
     private readonly FakeTimeProvider _time = new(Now);
 
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
     [Theory]
     [InlineData(false, 1)]
     [InlineData(true, 0)]
@@ -106,12 +108,12 @@ public sealed class BackupControllerTests
         );
 
     private async Task<IReadOnlyList<EtcdBackup>> BackupsAsync() =>
-        (await _api.ListAsync(ResourceTypes.EtcdBackups, null, null, TestContext.Current.CancellationToken)).Items;
+        (await _api.ListAsync(ResourceTypes.EtcdBackups, null, null, Cancellation)).Items;
 
     /// <summary>One look at the objects as they are.</summary>
     private async Task ReconcileAsync(TimeSpan? againAfter = null)
     {
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
         var (controlPlanes, nodes, backups) = (
             Cache(ResourceTypes.ControlPlanes),
             Cache(ResourceTypes.ControlPlaneNodes),
@@ -147,12 +149,7 @@ public sealed class BackupControllerTests
 
         await stop.CancelAsync();
         await Task.WhenAll(running)
-            .ContinueWith(
-                _ => { },
-                TestContext.Current.CancellationToken,
-                TaskContinuationOptions.ExecuteSynchronously,
-                TaskScheduler.Default
-            );
+            .ContinueWith(_ => { }, Cancellation, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
     }
 
     private Informer<T> Cache<T>(ResourceType<T> type)

@@ -51,14 +51,9 @@ public sealed class BackupDueRuleTests
                 (verified, failures, failed, now) =>
                 {
                     var start = At("00:00");
-                    var timing = BackupDueRule.Decide(
-                        Hourly,
-                        start.AddSeconds(verified),
-                        failures,
-                        start.AddSeconds(Math.Max(failed, verified)),
-                        start.AddSeconds(Math.Max(now, Math.Max(failed, verified)))
-                    );
+                    var failedAt = start.AddSeconds(Math.Max(failed, verified));
                     var clock = start.AddSeconds(Math.Max(now, Math.Max(failed, verified)));
+                    var timing = BackupDueRule.Decide(Hourly, start.AddSeconds(verified), failures, failedAt, clock);
                     Assert.True(timing.NextCheckAt > clock);
                     Assert.True(timing.NextCheckAt <= Hourly.Next(clock));
                     Assert.True(timing.Due is null || (timing.Due > start.AddSeconds(verified) && timing.Due <= clock));

@@ -19,20 +19,13 @@ public sealed class BackupNodeChooserTests
     [Fact]
     public void Choose_OneHasFailed_TheOtherIsAskedAndThenTheLeader()
     {
-        Assert.Equal("cp3", Choose([Made("a", "cp2", 1, BackupPhases.Failed)]));
-        Assert.Equal("cp1", Choose([Made("a", "cp2", 1, BackupPhases.Failed), Made("b", "cp3", 2, BackupPhases.Failed)]));
+        Assert.Equal("cp3", Choose([Failed("a", "cp2", 1)]));
+        Assert.Equal("cp1", Choose([Failed("a", "cp2", 1), Failed("b", "cp3", 2)]));
     }
 
     [Fact]
     public void Choose_AllHaveFailed_BeginsAnew() =>
-        Assert.Equal(
-            "cp2",
-            Choose([
-                Made("a", "cp2", 1, BackupPhases.Failed),
-                Made("b", "cp3", 2, BackupPhases.Failed),
-                Made("c", "cp1", 3, BackupPhases.Failed),
-            ])
-        );
+        Assert.Equal("cp2", Choose([Failed("a", "cp2", 1), Failed("b", "cp3", 2), Failed("c", "cp1", 3)]));
 
     [Fact]
     public void Choose_SilentAgentOrUnhealthyMember_IsNotAsked()
@@ -43,12 +36,14 @@ public sealed class BackupNodeChooserTests
 
     [Fact]
     public void Choose_NobodyLeft_IsNone() =>
-        Assert.Null(BackupNodeChooser.Choose([Node("cp1", silent: true)], Etcd(null), new BackupHistory([], Now), Now));
+        Assert.Null(
+            BackupNodeChooser.Choose([Node("cp1", silent: true)], SampleCluster.EtcdOfThree(null), new BackupHistory([], Now), Now)
+        );
 
     private static string? Choose(EtcdBackup[] backups, string? silent = null, string? unhealthy = null) =>
         BackupNodeChooser.Choose(
             [.. new[] { "cp1", "cp2", "cp3" }.Select(name => Node(name, name == silent))],
-            Etcd(unhealthy),
+            SampleCluster.EtcdOfThree(unhealthy),
             new BackupHistory(backups, Now),
             Now
         );
@@ -61,19 +56,7 @@ public sealed class BackupNodeChooserTests
             Status = new ControlPlaneNodeStatus { LastHeartbeat = silent ? Now.AddMinutes(-5) : Now.AddSeconds(-5) },
         };
 
-    private static EtcdClusterStatus Etcd(string? unhealthy) =>
-        new()
-        {
-            Members =
-            [
-                .. new[] { "cp1", "cp2", "cp3" }.Select(name => new EtcdMemberStatus
-                {
-                    Name = name,
-                    Healthy = name != unhealthy,
-                    IsLeader = name == "cp1",
-                }),
-            ],
-        };
+    private static EtcdBackup Failed(string name, string node, int minute) => Made(name, node, minute, BackupPhases.Failed);
 
     private static EtcdBackup Made(string name, string node, int minute, string phase = BackupPhases.Succeeded) =>
         new()

@@ -122,18 +122,7 @@ public sealed class ContinuousBackupPlannerTests
             Spec = new() { Backup = new() { Continuous = new() } },
             Status = new()
             {
-                Etcd = new()
-                {
-                    Members =
-                    [
-                        .. Names.Select(name => new EtcdMemberStatus
-                        {
-                            Name = name,
-                            Healthy = name != unhealthy,
-                            IsLeader = name == "cp1",
-                        }),
-                    ],
-                },
+                Etcd = SampleCluster.EtcdOfThree(unhealthy),
                 Backup = new() { Writer = writer is null ? null : new() { Node = writer, Since = Now.AddHours(-1) } },
             },
         };

@@ -32,10 +32,9 @@ public sealed class BackupFreshnessRuleTests
         var cluster = Cluster(paused: false, -1, 1);
         cluster.Spec.ApiServer.ExtraArgs = new Dictionary<string, string> { ["etcd-prefix"] = "kubernetes.io" };
 
-        Assert.Equal(
-            ("False", BackupConditionReasons.BackupNotRestorable),
-            (Rule.Decide(cluster, Now)!.Status, Rule.Decide(cluster, Now)!.Reason)
-        );
+        var verdict = Rule.Decide(cluster, Now)!;
+
+        Assert.Equal(("False", BackupConditionReasons.BackupNotRestorable), (verdict.Status, verdict.Reason));
     }
 
     [Fact]

@@ -26,11 +26,7 @@ public sealed class BackupHoldersTests
             Copies = atBucket is null ? null : [new() { Location = "s3://bucket", Message = atBucket == "" ? null : atBucket }],
         };
         var names = Enumerable.Range(1, nodes).Select(number => $"cp{number}").ToList();
-        var members = names.Select(name => new ControlPlaneNode
-        {
-            Metadata = new() { Name = name },
-            Spec = new() { Role = NodeRoles.ControlPlane },
-        });
+        var members = names.Select(name => SampleCluster.Node(name));
         var cluster = new ControlPlane
         {
             Spec = new() { Backup = new() },

@@ -44,7 +44,7 @@ public sealed class S3ErrorTranslatorTests
     public async Task Request_Style_PutsTheBucketIntoPathOrHost(bool pathStyle, string address)
     {
         var handler = new AnsweringHandler(403, "");
-        using var destination = Open(handler, pathStyle);
+        using var destination = S3Places.AnsweredBy(handler, pathStyle);
         await Assert.ThrowsAsync<S3Exception>(() => destination.ListAsync(Cancellation));
 
         Assert.All(handler.Asked, asked => Assert.StartsWith(address, asked, StringComparison.Ordinal));
@@ -53,18 +53,9 @@ public sealed class S3ErrorTranslatorTests
 
     private static async Task<S3Exception> RefusedAsync(int status, string body)
     {
-        using var destination = Open(new AnsweringHandler(status, body), pathStyle: true);
+        using var destination = S3Places.AnsweredBy(new AnsweringHandler(status, body));
         return await Assert.ThrowsAsync<S3Exception>(() => destination.ListAsync(Cancellation));
     }
-
-    private static S3Destination Open(AnsweringHandler handler, bool pathStyle) =>
-        new(
-            new S3Location(new Uri("http://store.example"), "backups", "", "us-east-1", pathStyle),
-            new S3Credentials("key", "secret", "Secret a/b"),
-            handler,
-            retries: 0,
-            TimeProvider.System
-        );
 
     private sealed class AnsweringHandler(int status, string body) : HttpMessageHandler
     {

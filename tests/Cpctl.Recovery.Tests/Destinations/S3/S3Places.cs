@@ -16,5 +16,15 @@ internal static class S3Places
         TimeProvider? time = null
     ) => new(server.Location(prefix), Credentials(), handler ?? S3HttpClientFactory.Handler(null), retries, time ?? TimeProvider.System);
 
+    /// <summary>A bucket whose requests go to a handler that answers them without a network.</summary>
+    public static S3Destination AnsweredBy(HttpMessageHandler handler, bool pathStyle = true) =>
+        new(
+            new S3Location(new Uri("http://store.example"), "backups", "", "us-east-1", pathStyle),
+            Credentials(),
+            handler,
+            retries: 0,
+            TimeProvider.System
+        );
+
     public static S3Credentials Credentials(string secret = S3Server.Secret) => new(S3Server.AccessKey, secret, "Secret cpctl-system/s3");
 }

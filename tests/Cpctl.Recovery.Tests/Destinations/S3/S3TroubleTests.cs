@@ -17,7 +17,7 @@ public sealed class S3TroubleTests(S3ServerFixture fixture) : IClassFixture<S3Se
     public async Task List_WrongSecret_NamesWhereItIsFrom_AndNeverTheSecret()
     {
         const string Wrong = "not-the-secret-of-tests";
-        using var destination = Open(fixture.Server.Location(), S3Places.Credentials(Wrong));
+        using var destination = Open(fixture.Server.Location(), Wrong);
 
         var refused = await Assert.ThrowsAsync<S3Exception>(() => destination.ListAsync(Cancellation));
 
@@ -33,7 +33,7 @@ public sealed class S3TroubleTests(S3ServerFixture fixture) : IClassFixture<S3Se
     [Fact]
     public async Task Store_NoSuchBucket_SaysSo()
     {
-        using var destination = Open(fixture.Server.Location(bucket: "elsewhere"), S3Places.Credentials());
+        using var destination = Open(fixture.Server.Location(bucket: "elsewhere"));
         Assert.Equal(
             "there is no bucket elsewhere",
             (await Assert.ThrowsAsync<S3Exception>(() => destination.StoreAsync(Name, new MemoryStream([1]), Cancellation))).Why
@@ -43,7 +43,7 @@ public sealed class S3TroubleTests(S3ServerFixture fixture) : IClassFixture<S3Se
     [Fact]
     public async Task List_WrongRegion_SaysSo()
     {
-        using var destination = Open(fixture.Server.Location() with { Region = "mars-north-1" }, S3Places.Credentials());
+        using var destination = Open(fixture.Server.Location() with { Region = "mars-north-1" });
         Assert.Contains(
             "another region than mars-north-1",
             (await Assert.ThrowsAsync<S3Exception>(() => destination.ListAsync(Cancellation))).Why,
@@ -54,7 +54,7 @@ public sealed class S3TroubleTests(S3ServerFixture fixture) : IClassFixture<S3Se
     [Fact]
     public async Task Read_NotThere_SaysSo()
     {
-        using var destination = Open(fixture.Server.Location(), S3Places.Credentials());
+        using var destination = Open(fixture.Server.Location());
         Assert.Equal("it does not exist", (await Assert.ThrowsAsync<S3Exception>(() => destination.ReadAsync(Name, Cancellation))).Why);
     }
 
@@ -65,13 +65,7 @@ public sealed class S3TroubleTests(S3ServerFixture fixture) : IClassFixture<S3Se
         listener.Start();
         var port = ((IPEndPoint)listener.LocalEndpoint).Port;
         listener.Stop();
-        using var destination = Open(
-            fixture.Server.Location() with
-            {
-                Endpoint = new Uri($"http://127.0.0.1:{port}"),
-            },
-            S3Places.Credentials()
-        );
+        using var destination = Open(fixture.Server.Location() with { Endpoint = new Uri($"http://127.0.0.1:{port}") });
 
         var refused = await Assert.ThrowsAsync<S3Exception>(() => destination.ListAsync(Cancellation));
         Assert.True(refused.IsUnreachable);
@@ -134,6 +128,6 @@ public sealed class S3TroubleTests(S3ServerFixture fixture) : IClassFixture<S3Se
         }
     }
 
-    private static S3Destination Open(S3Location location, S3Credentials credentials) =>
-        new(location, credentials, S3HttpClientFactory.Handler(null), retries: 1, TimeProvider.System);
+    private static S3Destination Open(S3Location location, string secret = S3Server.Secret) =>
+        new(location, S3Places.Credentials(secret), S3HttpClientFactory.Handler(null), retries: 1, TimeProvider.System);
 }

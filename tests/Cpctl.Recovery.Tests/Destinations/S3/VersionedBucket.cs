@@ -23,14 +23,7 @@ internal sealed class VersionedBucket : HttpMessageHandler
 
     public string ETag { get; init; } = "0123456789abcdef0123456789abcdef";
 
-    public S3Destination Open() =>
-        new(
-            new S3Location(new Uri("http://store.example"), "backups", "", "us-east-1", PathStyle: true),
-            S3Places.Credentials(),
-            this,
-            retries: 0,
-            TimeProvider.System
-        );
+    public S3Destination Open() => S3Places.AnsweredBy(this);
 
     protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
     {

@@ -1,45 +1,35 @@
 using Cpctl.Api.Contract;
 using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Launch;
-using Cpctl.Etcd.Restoration;
-using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Tests;
-using Cpctl.NodeLocal.Tests.Host;
 using Cpctl.NodeLocal.Tests.Phases;
 using Cpctl.Recovery.InPlace;
 using Cpctl.Recovery.InPlace.Phases;
 using Cpctl.Recovery.Quorum;
+using Cpctl.Recovery.Tests.Quorum;
 
 namespace Cpctl.Recovery.Tests.InPlace.Phases;
 
 [Trait("Category", "Unit")]
 public sealed class SwapEtcdDataPhaseTests : IDisposable
 {
-    private readonly TemporaryNode _node = new();
-    private readonly PhaseJournal _journal;
+    private readonly RecoveryNode _node = new("10.0.0.1");
     private readonly RecoveryContext _recovery;
 
     public SwapEtcdDataPhaseTests()
     {
-        var node = new NodeIdentity("cp1", "10.0.0.1", NodeRole.ControlPlane, Guid.NewGuid(), "10.0.0.1:6443");
-        _journal = new PhaseJournal(_node.Paths.RecoveryJournal, TimeProvider.System);
-        _recovery = new RecoveryContext("new", node, _journal, _node.Paths, new FakeHost(), new FakeCri(), TimeProvider.System);
+        _recovery = _node.Recovery;
+        Directory.Delete(_node.Paths.ManifestsDirectory, recursive: true); // an earlier phase has stopped the components
         new InPlaceRestoreRecord("backup", "new", 5, [], "built", DateTimeOffset.UnixEpoch).Save(_node.Paths);
-        Data(_node.Paths.EtcdDataDirectory, new RestoredMember("cp1", "https://10.0.0.1:2380", "old"));
         TemporaryNode.Write(Path.Combine(_node.Paths.EtcdDataDirectory, DataDirectoryOwner.FileName), "{}");
-        Data(_recovery.Files.Building, _recovery.Member);
-        MemberIdentity.First("cp1", "https://10.0.0.1:2380", 4, "old").Save(_node.Paths.MembershipFile);
+        _node.WriteData(_recovery.Files.Building, _recovery.Member);
     }
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     private DataDirectoryValidator Present => new(_node.Paths.EtcdDataDirectory);
 
-    public void Dispose()
-    {
-        _journal.Dispose();
-        _node.Dispose();
-    }
+    public void Dispose() => _node.Dispose();
 
     [Theory]
     [InlineData(0)] // not killed
@@ -76,7 +66,7 @@ public sealed class SwapEtcdDataPhaseTests : IDisposable
         var archived = Assert.Single(Directory.GetDirectories(_node.Paths.ArchiveDirectory), path =>
             path.EndsWith("-etcd", StringComparison.Ordinal)
         );
-        Assert.Equal(new RestoredMember("cp1", "https://10.0.0.1:2380", "old").ClusterId, WalMetadata.TryRead(archived)?.ClusterId);
+        Assert.Equal(_node.Old.ClusterId, WalMetadata.TryRead(archived)?.ClusterId);
         Assert.True(File.Exists(Path.Combine(archived, DataDirectoryOwner.FileName)));
         Assert.False(Directory.Exists(leaving));
         Assert.False(Directory.Exists(_recovery.Files.Building));
@@ -106,21 +96,4 @@ public sealed class SwapEtcdDataPhaseTests : IDisposable
     private static SilentProgress Silent => new();
 
     private Task RunAsync() => new SwapEtcdDataPhase(_recovery, epoch: 5).RunAsync(Silent, Cancellation);
-
-    private static void Data(string directory, RestoredMember member)
-    {
-        var database = Path.Combine(AppContext.BaseDirectory, "Data", "snapshot.db");
-        using var source = new FileByteSource(database);
-        Directory.CreateDirectory(directory);
-        RestoredDirBuilder.Build(
-            source,
-            Path.Combine(directory, "x"),
-            member,
-            new RevisionBump(1),
-            (_, _) => RestoreKeyAction.Keep,
-            Cancellation
-        );
-        Directory.Move(Path.Combine(directory, "x", "member"), Path.Combine(directory, "member"));
-        Directory.Delete(Path.Combine(directory, "x"));
-    }
 }

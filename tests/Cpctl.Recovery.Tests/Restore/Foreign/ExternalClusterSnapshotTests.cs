@@ -10,12 +10,14 @@ public sealed class ExternalClusterSnapshotTests : IDisposable
     private static readonly string Snapshot = Path.Combine(AppContext.BaseDirectory, "Data", "snapshot.db");
     private readonly string _directory = TemporaryFolder.Create().FullName;
 
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     [Fact]
     public async Task Open_NothingFits_SaysEverythingAtOnce()
     {
-        await File.WriteAllTextAsync(Path.Combine(_directory, "encryption.yaml"), "kind: Secret", TestContext.Current.CancellationToken);
+        await File.WriteAllTextAsync(Path.Combine(_directory, "encryption.yaml"), "kind: Secret", Cancellation);
 
         var refused = await OpenAsync(Snapshot, Path.Combine(_directory, "encryption.yaml"));
 
@@ -42,11 +44,7 @@ public sealed class ExternalClusterSnapshotTests : IDisposable
     public async Task Open_Truncated_IsNoGoodBackup(int length)
     {
         var cut = Path.Combine(_directory, "cut.db");
-        await File.WriteAllBytesAsync(
-            cut,
-            (await File.ReadAllBytesAsync(Snapshot, TestContext.Current.CancellationToken))[..length],
-            TestContext.Current.CancellationToken
-        );
+        await File.WriteAllBytesAsync(cut, (await File.ReadAllBytesAsync(Snapshot, Cancellation))[..length], Cancellation);
 
         Assert.Equal(ExitCode.Failed, (await OpenAsync(cut)).Code);
     }
@@ -54,10 +52,10 @@ public sealed class ExternalClusterSnapshotTests : IDisposable
     [Fact]
     public async Task Open_OneBitIsOther_IsNoGoodBackup()
     {
-        var bytes = await File.ReadAllBytesAsync(Snapshot, TestContext.Current.CancellationToken);
+        var bytes = await File.ReadAllBytesAsync(Snapshot, Cancellation);
         bytes[bytes.Length / 2] ^= 1;
         var changed = Path.Combine(_directory, "changed.db");
-        await File.WriteAllBytesAsync(changed, bytes, TestContext.Current.CancellationToken);
+        await File.WriteAllBytesAsync(changed, bytes, Cancellation);
 
         Assert.Equal(ExitCode.Failed, (await OpenAsync(changed)).Code);
     }
@@ -75,7 +73,7 @@ public sealed class ExternalClusterSnapshotTests : IDisposable
                 new ExternalClusterRestoreArguments(_directory, "cluster.yaml", encryption),
                 spec,
                 TimeProvider.System,
-                TestContext.Current.CancellationToken
+                Cancellation
             )
         );
     }

@@ -73,13 +73,7 @@ public sealed class NodeTakeOverPreconditionsTests
                 },
                 Status = new ControlPlaneStatus { Keys = generation is { } known ? new ClusterKeysStatus { Generation = known } : null },
             },
-            [
-                new ControlPlaneNode
-                {
-                    Metadata = new ObjectMeta { Name = name },
-                    Spec = new ControlPlaneNodeSpec { Role = NodeRoles.ControlPlane, Ip = ip },
-                },
-            ],
+            [SampleCluster.Node(name, ip)],
             1
         );
 }
