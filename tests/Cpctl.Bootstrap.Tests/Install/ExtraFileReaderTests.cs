@@ -117,8 +117,5 @@ public sealed class ExtraFileReaderTests : IDisposable
         new("cp1", "10.0.0.1", new ControlPlane(), new ControlPlane()) { Objects = objects };
 
     private Task<ExtraFileSources> ReadAsync(string text) =>
-        ExtraFileReader.ReadAsync(
-            [TemporaryNode.Write(Path.Combine(_node.Paths.Root, "objects.yaml"), text)],
-            TestContext.Current.CancellationToken
-        );
+        ExtraFileReader.ReadAsync([TemporaryNode.Write(_node.Paths.At("objects.yaml"), text)], TestContext.Current.CancellationToken);
 }

@@ -2,6 +2,7 @@ using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Bootstrap.Install;
+using Cpctl.NodeLocal.Tests;
 
 namespace Cpctl.Bootstrap.Tests.Install;
 
@@ -11,15 +12,14 @@ public sealed class ManifestFileLoaderTests : IDisposable
     private const string Good = "{apiVersion: v1, kind: Namespace, metadata: {name: a}}";
     private readonly DirectoryInfo _folder = TemporaryFolder.Create();
 
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
     public void Dispose() => _folder.Delete(recursive: true);
 
     [Fact]
     public async Task AddTo_Files_AreSetsBehindThoseOfTheConfiguration()
     {
-        var maps = await ManifestFileLoader.ReadAsync(
-            [File("Kube_Flannel.yml", Good), File("coredns.yaml", Good)],
-            TestContext.Current.CancellationToken
-        );
+        var maps = await ManifestFileLoader.ReadAsync([File("Kube_Flannel.yml", Good), File("coredns.yaml", Good)], Token);
         var controlPlane = ManifestFileLoader.AddTo(
             new ControlPlane { Spec = { Manifests = [new ManifestsReference { Name = "own", ConfigMap = "own" }] } },
             maps
@@ -50,9 +50,7 @@ public sealed class ManifestFileLoaderTests : IDisposable
             Path.Combine(_folder.FullName, "missing.yaml"),
         ];
 
-        var error = await Assert.ThrowsAsync<CpctlException>(() =>
-            ManifestFileLoader.ReadAsync(files, TestContext.Current.CancellationToken)
-        );
+        var error = await Assert.ThrowsAsync<CpctlException>(() => ManifestFileLoader.ReadAsync(files, Token));
 
         Assert.Equal(ExitCode.BadInput, error.Code);
         string[] expected =
@@ -90,10 +88,5 @@ public sealed class ManifestFileLoaderTests : IDisposable
         Assert.Equal(installed.Manifests, ManifestFileLoader.AddTo(file.OrThrow(), maps).Spec.Manifests);
     }
 
-    private string File(string name, string text)
-    {
-        var path = Path.Combine(_folder.FullName, name);
-        System.IO.File.WriteAllText(path, text);
-        return path;
-    }
+    private string File(string name, string text) => TemporaryNode.Write(Path.Combine(_folder.FullName, name), text);
 }

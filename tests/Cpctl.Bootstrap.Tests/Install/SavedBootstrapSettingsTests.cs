@@ -65,15 +65,13 @@ public sealed class SavedBootstrapSettingsTests : IDisposable
     public void Drift_OtherManifest_NamesItsFile()
     {
         const string Manifest = "{apiVersion: v1, kind: Namespace, metadata: {name: a}}";
-        (Record("v1.20.2") with { Manifests = [ManifestFileLoader.ToConfigMap("net.yaml", Manifest)] }).Save(_node.Paths);
+        RecordWithManifest(Manifest).Save(_node.Paths);
         var loaded = SavedBootstrapSettings.TryLoad(_node.Paths)!;
 
-        Assert.Empty(loaded.DriftTo(Record("v1.20.2") with { Manifests = [ManifestFileLoader.ToConfigMap("net.yaml", Manifest)] }));
+        Assert.Empty(loaded.DriftTo(RecordWithManifest(Manifest)));
         Assert.StartsWith(
             "--manifest.net.yaml: ",
-            Assert.Single(
-                loaded.DriftTo(Record("v1.20.2") with { Manifests = [ManifestFileLoader.ToConfigMap("net.yaml", Manifest + "\n")] })
-            ),
+            Assert.Single(loaded.DriftTo(RecordWithManifest(Manifest + "\n"))),
             StringComparison.Ordinal
         );
     }
@@ -101,4 +99,10 @@ public sealed class SavedBootstrapSettingsTests : IDisposable
                 },
             }
         );
+
+    private static SavedBootstrapSettings RecordWithManifest(string text) =>
+        Record("v1.20.2") with
+        {
+            Manifests = [ManifestFileLoader.ToConfigMap("net.yaml", text)],
+        };
 }

@@ -14,6 +14,10 @@ public sealed class ImageArchiveTests : IDisposable
     private readonly FakeHost _host = new();
     private readonly FakeCri _cri = new();
 
+    public ImageArchiveTests() => _host.ProgramFolder = _node.Paths.Root;
+
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
     public void Dispose() => _node.Dispose();
 
     [Fact]
@@ -33,10 +37,9 @@ public sealed class ImageArchiveTests : IDisposable
                 """
             )
         );
-        var calls = Path.Combine(_node.Paths.Root, "calls");
-        var ctr = TemporaryNode.Write(Path.Combine(_node.Paths.Root, "ctr"), $"#!/bin/sh\nshift 4; echo \"$*\" >> {calls}\n");
+        var calls = _node.Paths.At("calls");
+        var ctr = TemporaryNode.Write(_node.Paths.At("ctr"), $"#!/bin/sh\nshift 4; echo \"$*\" >> {calls}\n");
         File.SetUnixFileMode(ctr, UnixFileMode.UserRead | UnixFileMode.UserExecute);
-        _host.ProgramFolder = _node.Paths.Root;
         _host.Programs.Add("ctr");
 
         Assert.Equal(
@@ -49,7 +52,7 @@ public sealed class ImageArchiveTests : IDisposable
                 "images tag --force -- registry.example.org/etcd:3 registry.example.org/etcd@sha256:5f1e",
                 "images tag --force -- registry.example.org/cpctl:0.1.0 registry.example.org/cpctl@sha256:5f1f",
             ],
-            await File.ReadAllLinesAsync(calls, TestContext.Current.CancellationToken)
+            await File.ReadAllLinesAsync(calls, Token)
         );
     }
 
@@ -70,22 +73,21 @@ public sealed class ImageArchiveTests : IDisposable
     {
         Assert.Equal(ExitCode.BadInput, (await Assert.ThrowsAsync<CpctlException>(() => LoadAsync("/nonexistent.tar"))).Code);
         Assert.Equal(ExitCode.BadInput, (await Assert.ThrowsAsync<CpctlException>(() => LoadAsync(""))).Code);
-        var text = TemporaryNode.Write(Path.Combine(_node.Paths.Root, "notes.txt"), new string('x', 2000));
+        var text = TemporaryNode.Write(_node.Paths.At("notes.txt"), new string('x', 2000));
         Assert.Equal(ExitCode.BadInput, (await Assert.ThrowsAsync<CpctlException>(() => LoadAsync(text))).Code);
     }
 
     [Fact]
     public async Task Save_CtrAbsentOrFailing_LeavesTheOldArchive()
     {
-        var file = TemporaryNode.Write(Path.Combine(_node.Paths.Root, "images.tar"), "old");
+        var file = TemporaryNode.Write(_node.Paths.At("images.tar"), "old");
         var absent = await Assert.ThrowsAsync<CpctlException>(() => SaveAsync(file));
         Assert.Contains("containerd's package", absent.Remedy, StringComparison.Ordinal);
 
-        File.CreateSymbolicLink(Path.Combine(_node.Paths.Root, "ctr"), "/bin/false");
-        _host.ProgramFolder = _node.Paths.Root;
+        File.CreateSymbolicLink(_node.Paths.At("ctr"), "/bin/false");
         _host.Programs.Add("ctr");
         Assert.Equal(ExitCode.Failed, (await Assert.ThrowsAsync<CpctlException>(() => SaveAsync(file))).Code);
-        Assert.Equal("old", await File.ReadAllTextAsync(file, TestContext.Current.CancellationToken));
+        Assert.Equal("old", await File.ReadAllTextAsync(file, Token));
         Assert.False(File.Exists(file + ".partial"));
     }
 
@@ -94,15 +96,13 @@ public sealed class ImageArchiveTests : IDisposable
     {
         var file = Archive(("index.json", """{"manifests": [{"annotations": {"io.containerd.image.name": "example.org/etcd:3"}}]}"""));
         var archive = new ImageArchive(_host, _cri, _node.Paths) { IsDryRun = true };
-        var cancellation = TestContext.Current.CancellationToken;
-        await Assert.ThrowsAsync<CpctlException>(() => archive.LoadAsync(file, cancellation));
+        await Assert.ThrowsAsync<CpctlException>(() => archive.LoadAsync(file, Token));
 
-        File.CreateSymbolicLink(Path.Combine(_node.Paths.Root, "ctr"), "/bin/false");
-        _host.ProgramFolder = _node.Paths.Root;
+        File.CreateSymbolicLink(_node.Paths.At("ctr"), "/bin/false");
         _host.Programs.Add("ctr");
-        await archive.SaveAsync([new NeededImage("example.org/dns:1", null, IsPresent: true)], file, cancellation);
+        await archive.SaveAsync([new NeededImage("example.org/dns:1", null, IsPresent: true)], file, Token);
 
-        Assert.Equal("example.org/etcd:3", Assert.Single(await archive.LoadAsync(file, cancellation)));
+        Assert.Equal("example.org/etcd:3", Assert.Single(await archive.LoadAsync(file, Token)));
     }
 
     [Fact]
@@ -116,19 +116,18 @@ public sealed class ImageArchiveTests : IDisposable
         );
     }
 
-    private Task<IReadOnlyList<string>> LoadAsync(string file) =>
-        new ImageArchive(_host, _cri, _node.Paths).LoadAsync(file, TestContext.Current.CancellationToken);
+    private Task<IReadOnlyList<string>> LoadAsync(string file) => new ImageArchive(_host, _cri, _node.Paths).LoadAsync(file, Token);
 
     private Task SaveAsync(string file) =>
         new ImageArchive(_host, _cri, _node.Paths).SaveAsync(
             [new NeededImage("registry.example.org/etcd:3", null, IsPresent: true)],
             file,
-            TestContext.Current.CancellationToken
+            Token
         );
 
     private string Archive(params (string Name, string Content)[] files)
     {
-        var path = Path.Combine(_node.Paths.Root, "archive.tar");
+        var path = _node.Paths.At("archive.tar");
         using var stream = File.Create(path);
         using var tar = new TarWriter(stream, TarEntryFormat.Ustar);
         foreach (var (name, content) in files)

@@ -20,13 +20,7 @@ public sealed class FirewallTests : IDisposable
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    private PreflightInput Subject =>
-        new()
-        {
-            Paths = _node.Paths,
-            NodeName = "cp1",
-            NodeIp = "10.0.0.1",
-        };
+    private PreflightInput Subject => PreflightInputs.Of(_node);
 
     public void Dispose() => _node.Dispose();
 

@@ -98,11 +98,8 @@ public sealed class KernelChecksTests : IDisposable
 
     private Task<IReadOnlyList<Finding>> RunAsync(PreflightCheck check, KubeProxySpec? proxy = null) =>
         check.RunAsync(
-            new PreflightInput
+            PreflightInputs.Of(_node) with
             {
-                Paths = _node.Paths,
-                NodeName = "cp1",
-                NodeIp = "10.0.0.1",
                 Spec = proxy is null ? null : new ControlPlaneSpec { KubeProxy = proxy },
             },
             new PreflightMachine(_host, new FakeCri(), TimeProvider.System),

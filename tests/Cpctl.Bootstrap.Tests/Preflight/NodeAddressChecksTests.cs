@@ -107,15 +107,7 @@ public sealed class NodeAddressChecksTests : IDisposable
 
     private static ControlPlaneSpec Spec() => new() { Images = new ImagesSpec { Cpctl = "registry.example.org/cpctl:0.1.0" } };
 
-    private PreflightInput Subject() =>
-        new()
-        {
-            Paths = _node.Paths,
-            NodeName = "cp1",
-            NodeIp = "10.0.0.1",
-            KubernetesVersion = "v1.20.2",
-            Images = ["etcd:1"],
-        };
+    private PreflightInput Subject() => PreflightInputs.Of(_node) with { KubernetesVersion = "v1.20.2", Images = ["etcd:1"] };
 
     private Task<PreflightReport> RunAsync(PreflightInput subject) =>
         PreflightRunner

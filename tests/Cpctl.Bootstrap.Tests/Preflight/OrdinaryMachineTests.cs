@@ -17,6 +17,7 @@ namespace Cpctl.Bootstrap.Tests.Preflight;
 public sealed class OrdinaryMachineTests : IDisposable
 {
     private const string BridgeFilter = "sys/module/br_netfilter";
+    private const string RegistryTable = "[plugins.'io.containerd.cri.v1.images'.registry]\n";
 
     private readonly TemporaryNode _node = new();
     private readonly FakeHost _host = new();
@@ -52,26 +53,24 @@ public sealed class OrdinaryMachineTests : IDisposable
 
     [Theory]
     [InlineData("proc/sys/net/ipv4/ip_forward", "1\n", "proc/sys/net/bridge/bridge-nf-call-iptables", "1\n")]
-    [InlineData("etc/fstab", "# UUID=5e none swap sw 0 0\n/swap none swap noauto 0 0\n", null, null)]
+    [InlineData("etc/fstab", "# UUID=5e none swap sw 0 0\n/swap none swap noauto 0 0\n")]
     [InlineData("proc/meminfo", "MemTotal:        1900000 kB\n", "proc/cpuinfo", "processor : 0\n\nprocessor : 1\n")]
-    [InlineData("etc/resolv.conf", "nameserver 10.0.0.53\nnameserver 127.0.0.1\n", null, null)]
+    [InlineData("etc/resolv.conf", "nameserver 10.0.0.53\nnameserver 127.0.0.1\n")]
     [InlineData("etc/resolv.conf", "nameserver 127.0.0.53\n", "run/systemd/resolve/resolv.conf", "nameserver 10.0.0.53\n")]
-    [InlineData("etc/cni/net.d/10-bridge.conflist", "{}", null, null)]
+    [InlineData("etc/cni/net.d/10-bridge.conflist", "{}")]
     [InlineData(
         "proc/mounts",
-        "/dev/sda2 /var ext4 rw,noexec 0 0\n/dev/sda3 /var/lib/cpctl ext4 rw 0 0\n/dev/sda4 /var/lib/cp ext4 noexec 0 0",
-        null,
-        null
+        "/dev/sda2 /var ext4 rw,noexec 0 0\n/dev/sda3 /var/lib/cpctl ext4 rw 0 0\n/dev/sda4 /var/lib/cp ext4 noexec 0 0"
     )]
-    [InlineData("etc/ufw/ufw.conf", "# ufw\nENABLED=no\n", null, null)]
+    [InlineData("etc/ufw/ufw.conf", "# ufw\nENABLED=no\n")]
     [InlineData(
         "etc/ufw/ufw.conf",
         "# ufw\nENABLED=yes\n",
         "etc/ufw/user.rules",
         "### tuple ### allow any any 0.0.0.0/0 any 10.0.0.0/24 in\n"
     )]
-    [InlineData("sys/fs/selinux/enforce", "1", null, null)]
-    public async Task Run_GoodMachine_GivesNoAlarm(string file, string text, string? other, string? otherText)
+    [InlineData("sys/fs/selinux/enforce", "1")]
+    public async Task Run_GoodMachine_GivesNoAlarm(string file, string text, string? other = null, string? otherText = null)
     {
         TemporaryNode.Write(_node.Paths.At(file), text);
         if (other is not null)
@@ -145,7 +144,7 @@ public sealed class OrdinaryMachineTests : IDisposable
         TemporaryNode.Write(_node.Paths.At($"etc/cni/net.d/{configuration}"));
         foreach (var plugin in plugins.Split(' '))
             TemporaryNode.Write(_node.Paths.At($"usr/lib/cni/{plugin}"));
-        var subject = Subject("{}");
+        var subject = Subject();
         subject.Spec!.PodNetwork = new PodNetworkSpec();
 
         Assert.Equal(expected, (await RunAsync(subject)).SingleOrDefault()?.What);
@@ -157,7 +156,7 @@ public sealed class OrdinaryMachineTests : IDisposable
         TemporaryNode.Write(_node.Paths.At("etc/cni/net.d/10-flannel.conflist"));
         TemporaryNode.Write(_node.Paths.At("etc/cni/net.d/11-mine.conf"));
 
-        var findings = await RunAsync(Subject("{}") with { HasVxlan = true, OnlyCheck = "network-leftovers" });
+        var findings = await RunAsync(Subject() with { HasVxlan = true, OnlyCheck = "network-leftovers" });
 
         Assert.Equal([(true, false), (true, true)], findings.Select(finding => (finding.IsError, finding.IsManual)));
     }
@@ -172,7 +171,7 @@ public sealed class OrdinaryMachineTests : IDisposable
         _host.Answers["--version"] = $"iptables v1.8.9 ({backend})";
         _host.Answers["-S"] = policy;
 
-        Assert.Equal(expected, (await RunAsync(Subject("{}") with { HasVxlan = true })).SingleOrDefault()?.Check);
+        Assert.Equal(expected, (await RunAsync(Subject() with { HasVxlan = true })).SingleOrDefault()?.Check);
     }
 
     [Fact]
@@ -186,19 +185,11 @@ public sealed class OrdinaryMachineTests : IDisposable
     [InlineData(true, null, false)]
     [InlineData(false, null, true)]
     [InlineData(null, null, false)]
-    [InlineData(null, "[plugins.'io.containerd.cri.v1.images'.registry]\n      config_path = '/etc/containerd/certs.d'\n", false)]
-    [InlineData(null, "[plugins.'io.containerd.cri.v1.images'.registry]\n      config_path = ''\n", true)]
+    [InlineData(null, RegistryTable + "      config_path = '/etc/containerd/certs.d'\n", false)]
+    [InlineData(null, RegistryTable + "      config_path = ''\n", true)]
     // The default since 2.2.
-    [InlineData(
-        null,
-        "[plugins.'io.containerd.cri.v1.images'.registry]\n      config_path = '/etc/containerd/certs.d:/etc/docker/certs.d'\n",
-        true
-    )]
-    [InlineData(
-        null,
-        "[plugins.'io.containerd.cri.v1.images'.registry]\n\n[plugins.'io.containerd.transfer.v1.local']\n  config_path = '/etc/containerd/certs.d'\n",
-        true
-    )]
+    [InlineData(null, RegistryTable + "      config_path = '/etc/containerd/certs.d:/etc/docker/certs.d'\n", true)]
+    [InlineData(null, RegistryTable + "\n[plugins.'io.containerd.transfer.v1.local']\n  config_path = '/etc/containerd/certs.d'\n", true)]
     public async Task Run_Registries_HaveToBeReadByContainerd(bool? told, string? dump, bool found)
     {
         _cri.Settings = new ReportedRuntimeConfig { ReadsRegistryHosts = told };
@@ -208,7 +199,7 @@ public sealed class OrdinaryMachineTests : IDisposable
             _host.Answers["config"] = dump;
         }
 
-        var subject = Subject("{}");
+        var subject = Subject();
         Assert.Empty(await RunAsync(subject));
         subject.Spec!.Registries = [new RegistrySpec { Host = "registry.example.org" }];
         Assert.Equal(found ? ["registries"] : [], (await RunAsync(subject)).Select(finding => finding.Check));
@@ -271,7 +262,7 @@ public sealed class OrdinaryMachineTests : IDisposable
     public async Task Run_Endpoint_HasToAnswerOnlyWhoJoins(string? joins, TcpConnectResult reach, bool found)
     {
         _host.Reachable["lb.example.org:6443"] = reach;
-        var subject = Subject("{}");
+        var subject = Subject();
         subject = subject with
         {
             Spec = joins is null ? subject.Spec! with { ControlPlaneEndpoint = "lb.example.org:6443" } : null,
@@ -285,7 +276,7 @@ public sealed class OrdinaryMachineTests : IDisposable
     {
         _host.Programs.Remove("nft");
         TemporaryNode.Write(_node.Paths.AdminKubeconfig);
-        var findings = await RunAsync(Subject("{}") with { Ignored = ["nft", "leftovers"] });
+        var findings = await RunAsync(Subject() with { Ignored = ["nft", "leftovers"] });
         Assert.Equal(
             [("leftovers", Severity.Harm, false), ("nft", Severity.Warning, true)],
             findings.Select(finding => (finding.Check, finding.Severity, finding.IsIgnored))
@@ -293,12 +284,9 @@ public sealed class OrdinaryMachineTests : IDisposable
         Assert.Equal(ExitCode.Refused, new PreflightReport(findings).Code);
     }
 
-    private PreflightInput Subject(string kubelet) =>
-        new()
+    private PreflightInput Subject(string kubelet = "{}") =>
+        PreflightInputs.Of(_node) with
         {
-            Paths = _node.Paths,
-            NodeName = "cp1",
-            NodeIp = "10.0.0.1",
             KubernetesVersion = "v1.20.2",
             Spec = new ControlPlaneSpec
             {
@@ -311,6 +299,6 @@ public sealed class OrdinaryMachineTests : IDisposable
         (
             await PreflightRunner
                 .Standard(_host, _cri, new FakeTimeProvider(BuildInfo.BuiltAt))
-                .RunAsync(subject ?? Subject("{}"), TestContext.Current.CancellationToken)
+                .RunAsync(subject ?? Subject(), TestContext.Current.CancellationToken)
         ).Findings;
 }

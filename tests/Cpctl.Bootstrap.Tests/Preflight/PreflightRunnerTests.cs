@@ -141,9 +141,7 @@ public sealed class PreflightRunnerTests : IDisposable
 
     [Fact]
     public async Task Run_EtcdDataPresent_IsHarm() =>
-        await ExpectAsync(Severity.Harm, "not empty", "reset", act: () =>
-            TemporaryNode.Write(Path.Combine(_node.Paths.EtcdDataDirectory, "member", "wal"))
-        );
+        await ExpectAsync(Severity.Harm, "not empty", "reset", act: () => WriteEtcdData(_node.Paths.EtcdDataDirectory));
 
     [Fact]
     public async Task Run_ManifestsOfAnotherInstallation_IsHarm() =>
@@ -180,9 +178,7 @@ public sealed class PreflightRunnerTests : IDisposable
 
     [Fact]
     public async Task Run_NodeOfAnotherCluster_IsHarm() =>
-        await ExpectAsync(Severity.Harm, "is already node old", "cpctl reset", act: () =>
-            new NodeIdentity("old", "10.0.0.9", NodeRole.ControlPlane, Guid.NewGuid(), "10.0.0.9:6443").Save(_node.Paths)
-        );
+        await ExpectAsync(Severity.Harm, "is already node old", "cpctl reset", act: () => SaveIdentity("old", "10.0.0.9"));
 
     [Fact]
     public async Task Run_ClockBeforeBuild_SaysBoth()
@@ -266,9 +262,9 @@ public sealed class PreflightRunnerTests : IDisposable
     public async Task Run_ContinuedInstallation_ToleratesItsOwnTraces()
     {
         _host.Listening.Add(new ListeningPort(6444, "kube-apiserver (pid 7)"));
-        TemporaryNode.Write(Path.Combine(_node.Paths.BootstrapEtcdDataDirectory, "member", "wal"));
+        WriteEtcdData(_node.Paths.BootstrapEtcdDataDirectory);
         TemporaryNode.Write(_node.Paths.AdminKubeconfig);
-        new NodeIdentity("cp1", "10.0.0.1", NodeRole.ControlPlane, Guid.NewGuid(), "10.0.0.1:6443").Save(_node.Paths);
+        SaveIdentity("cp1", "10.0.0.1");
         Assert.Empty((await RunAsync(Subject() with { IsResumed = true })).Findings);
     }
 
@@ -276,7 +272,7 @@ public sealed class PreflightRunnerTests : IDisposable
     public async Task Run_OnlyTheFirewallOfANode_FindsNothingElse()
     {
         _host.Listening.Add(new ListeningPort(6444, "kube-apiserver (pid 7)"));
-        new NodeIdentity("cp1", "10.0.0.1", NodeRole.ControlPlane, Guid.NewGuid(), "10.0.0.1:6443").Save(_node.Paths);
+        SaveIdentity("cp1", "10.0.0.1");
         TemporaryNode.Write(_node.Paths.At("etc/ufw/ufw.conf"), "ENABLED=yes\n");
 
         Assert.Equal("firewall", Assert.Single((await RunAsync(Subject() with { OnlyCheck = "firewall" })).Findings).Check);
@@ -287,7 +283,7 @@ public sealed class PreflightRunnerTests : IDisposable
     {
         _host.Programs.Remove("nft");
         _host.Listening.Add(new ListeningPort(2379, null));
-        TemporaryNode.Write(Path.Combine(_node.Paths.EtcdDataDirectory, "member", "wal"));
+        WriteEtcdData(_node.Paths.EtcdDataDirectory);
         Assert.Empty((await RunAsync(Subject() with { IsWorker = true })).Findings);
     }
 
@@ -338,15 +334,12 @@ public sealed class PreflightRunnerTests : IDisposable
 
     private static ControlPlaneSpec WithImage(string? image) => new() { Images = new ImagesSpec { Cpctl = image } };
 
-    private PreflightInput Subject() =>
-        new()
-        {
-            Paths = _node.Paths,
-            NodeName = "cp1",
-            NodeIp = "10.0.0.1",
-            KubernetesVersion = "v1.20.2",
-            Images = ["etcd:1"],
-        };
+    private static void WriteEtcdData(string directory) => TemporaryNode.Write(Path.Combine(directory, "member", "wal"));
+
+    private void SaveIdentity(string name, string ip) =>
+        new NodeIdentity(name, ip, NodeRole.ControlPlane, Guid.NewGuid(), $"{ip}:6443").Save(_node.Paths);
+
+    private PreflightInput Subject() => PreflightInputs.Of(_node) with { KubernetesVersion = "v1.20.2", Images = ["etcd:1"] };
 
     private Task<PreflightReport> RunAsync(PreflightInput? subject = null, TimeProvider? time = null) =>
         PreflightRunner.Standard(_host, _cri, time ?? _time).RunAsync(subject ?? Subject(), TestContext.Current.CancellationToken);

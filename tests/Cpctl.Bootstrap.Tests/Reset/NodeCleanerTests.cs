@@ -29,14 +29,8 @@ public sealed class NodeCleanerTests : IDisposable
             TemporaryNode.Write(_node.Paths.Manifest("kube-apiserver-r1"));
             _slots.Slot = 6445;
         };
-        var kubelet = new KubeletServiceControl(new FakeHost(), _node.Paths);
-        var time = TimeProvider.System;
 
-        await new NodeCleaner(_node.Paths, _cri, _slots, kubelet, new Polling(time), time).RunAsync(
-            destroyKeys: false,
-            _ => { },
-            TestContext.Current.CancellationToken
-        );
+        await CleanAsync();
 
         Assert.Equal([ofPackage], Directory.EnumerateFiles(_node.Paths.ManifestsDirectory));
         Assert.Null(_slots.Slot);
@@ -67,16 +61,8 @@ public sealed class NodeCleanerTests : IDisposable
         foreach (var key in keys)
             TemporaryNode.Write(key, "KEY OF THE CLUSTER");
         TemporaryNode.Write(Path.Combine(_node.Paths.PkiDirectory, "ca.crt"), "certificate");
-        var time = TimeProvider.System;
 
-        await new NodeCleaner(
-            _node.Paths,
-            _cri,
-            _slots,
-            new KubeletServiceControl(new FakeHost(), _node.Paths),
-            new Polling(time),
-            time
-        ).RunAsync(destroyed, _ => { }, TestContext.Current.CancellationToken);
+        await CleanAsync(destroyed);
 
         var left = Directory.GetFiles(_node.Paths.Root, "*", SearchOption.AllDirectories).Select(File.ReadAllText).ToList();
         Assert.Equal(destroyed ? 0 : keys.Length, left.Count(text => text.Contains("KEY OF", StringComparison.Ordinal)));
@@ -100,7 +86,7 @@ public sealed class NodeCleanerTests : IDisposable
     {
         TemporaryNode.Write(Ledger, "{");
 
-        var error = await Assert.ThrowsAsync<CpctlException>(CleanAsync);
+        var error = await Assert.ThrowsAsync<CpctlException>(() => CleanAsync());
 
         Assert.Contains("ledger.json is damaged", error.Why, StringComparison.Ordinal);
         Assert.True(File.Exists(Ledger));
@@ -108,7 +94,7 @@ public sealed class NodeCleanerTests : IDisposable
 
     private string Ledger => Path.Combine(_node.Paths.MachineDirectory, "ledger.json");
 
-    private Task<string?> CleanAsync() =>
+    private Task<string?> CleanAsync(bool destroyKeys = false) =>
         new NodeCleaner(
             _node.Paths,
             _cri,
@@ -116,5 +102,5 @@ public sealed class NodeCleanerTests : IDisposable
             new KubeletServiceControl(new FakeHost(), _node.Paths),
             new Polling(TimeProvider.System),
             TimeProvider.System
-        ).RunAsync(destroyKeys: false, _ => { }, TestContext.Current.CancellationToken);
+        ).RunAsync(destroyKeys, _ => { }, TestContext.Current.CancellationToken);
 }

@@ -29,16 +29,9 @@ public sealed class PreflightFixerTests : IDisposable
         Assert.Equal(preview, await Fixes.RunAsync(Subject(), Token));
 
         Assert.Equal("1", await File.ReadAllTextAsync(forward, Token));
-        Assert.Contains(
-            "net.ipv4.ip_forward = 1\n",
-            await File.ReadAllTextAsync(_node.Paths.At("etc/sysctl.d/cpctl.conf"), Token),
-            StringComparison.Ordinal
-        );
-        Assert.Equal(
-            Fstab.Replace("UUID=5e", "# cpctl preflight --fix: UUID=5e", StringComparison.Ordinal),
-            await File.ReadAllTextAsync(_node.Paths.At("etc/fstab"), Token)
-        );
-        Assert.Equal(Fstab, await File.ReadAllTextAsync(_node.Paths.At("etc/fstab.before-cpctl"), Token));
+        Assert.Contains("net.ipv4.ip_forward = 1\n", Read("etc/sysctl.d/cpctl.conf"), StringComparison.Ordinal);
+        Assert.Equal(Fstab.Replace("UUID=5e", "# cpctl preflight --fix: UUID=5e", StringComparison.Ordinal), Read("etc/fstab"));
+        Assert.Equal(Fstab, Read("etc/fstab.before-cpctl"));
         Assert.Empty(Directory.EnumerateFiles(_node.Paths.At("etc/cni/net.d")));
         Assert.Single(Directory.EnumerateFiles(_node.Paths.ArchiveDirectory));
         Assert.Empty(await Fixes.RunAsync(Subject(), Token));
@@ -50,7 +43,7 @@ public sealed class PreflightFixerTests : IDisposable
         Directory.CreateDirectory(_node.Paths.At("proc/sys/net"));
         var done = await Fixes.RunAsync(Subject(), Token);
         Assert.Equal("kernel-modules: could not load the kernel module br_netfilter: modprobe is not installed", done[0]);
-        Assert.Equal("br_netfilter\n", await File.ReadAllTextAsync(_node.Paths.At("etc/modules-load.d/cpctl.conf"), Token));
+        Assert.Equal("br_netfilter\n", Read("etc/modules-load.d/cpctl.conf"));
     }
 
     [Fact]
@@ -58,7 +51,7 @@ public sealed class PreflightFixerTests : IDisposable
     {
         _host.Processes.Add(new RunningProcess(7, ["/usr/sbin/NetworkManager"]));
         Assert.Equal(2, (await Fixes.RunAsync(Subject(), Token)).Count);
-        var written = await File.ReadAllTextAsync(_node.Paths.At("etc/NetworkManager/conf.d/cpctl.conf"), Token);
+        var written = Read("etc/NetworkManager/conf.d/cpctl.conf");
         Assert.StartsWith("[keyfile]\nunmanaged-devices+=interface-name:", written, StringComparison.Ordinal);
         Assert.Empty(await Fixes.PreviewAsync(Subject(), Token));
     }
@@ -77,11 +70,7 @@ public sealed class PreflightFixerTests : IDisposable
 
     private PreflightFixer Fixes => new(_host, TimeProvider.System);
 
-    private PreflightInput Subject() =>
-        new()
-        {
-            Paths = _node.Paths,
-            NodeName = "cp1",
-            NodeIp = "10.0.0.1",
-        };
+    private PreflightInput Subject() => PreflightInputs.Of(_node);
+
+    private string Read(string file) => File.ReadAllText(_node.Paths.At(file));
 }
