@@ -29,10 +29,7 @@ public sealed class ArchivePrunePlannerTests
 
         Assert.Equal(
             gone.Split(' ', StringSplitOptions.RemoveEmptyEntries).Order(),
-            ArchivePrunePlanner
-                .Remove(entries, new ArchiveRetention(last, TimeSpan.FromDays(days), bytes), hasData, Now)
-                .Select(entry => entry.Path)
-                .Order()
+            RemovedPaths(entries, new ArchiveRetention(last, TimeSpan.FromDays(days), bytes), hasData).Order()
         );
     }
 
@@ -40,14 +37,11 @@ public sealed class ArchivePrunePlannerTests
     public void Remove_DateToCome_StaysAndIsNotTheNewest() =>
         Assert.Equal(
             ["etcd50"],
-            ArchivePrunePlanner
-                .Remove(
-                    [Entry("etcd", 50), Entry("etcd", 40), Entry("etcd", -1)],
-                    new ArchiveRetention(1, TimeSpan.Zero, 1),
-                    hasData: true,
-                    Now
-                )
-                .Select(entry => entry.Path)
+            RemovedPaths(
+                [Entry("etcd", 50), Entry("etcd", 40), Entry("etcd", -1)],
+                new ArchiveRetention(1, TimeSpan.Zero, 1),
+                hasData: true
+            )
         );
 
     [Fact]
@@ -106,6 +100,9 @@ public sealed class ArchivePrunePlannerTests
             (ArchivedEntry.TryRead(temp.At(name))?.Kind, ArchivedEntry.TryRead(temp.At(name))?.Bytes)
         );
     }
+
+    private static IEnumerable<string> RemovedPaths(ArchivedEntry[] entries, ArchiveRetention rule, bool hasData) =>
+        ArchivePrunePlanner.Remove(entries, rule, hasData, Now).Select(entry => entry.Path);
 
     private static ArchivedEntry Entry(string kind, int days) => Entry(kind, days, 100);
 

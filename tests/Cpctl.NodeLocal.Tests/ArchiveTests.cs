@@ -67,8 +67,7 @@ public sealed class ArchiveTests : IDisposable
         var pki = Directory.CreateDirectory(_temp.At("pki")).FullName;
         foreach (var name in new[] { "a", "b", "c" })
         {
-            Directory.CreateDirectory(Path.Combine(pki, $"..{name}.1"));
-            File.WriteAllText(Path.Combine(pki, $"..{name}.1/{name}.crt"), name);
+            TemporaryNode.Write(Path.Combine(pki, $"..{name}.1/{name}.crt"), name);
             Directory.CreateSymbolicLink(Path.Combine(pki, $"..{name}"), $"..{name}.1");
             File.CreateSymbolicLink(Path.Combine(pki, $"{name}.crt"), $"..{name}/{name}.crt");
         }
@@ -83,8 +82,7 @@ public sealed class ArchiveTests : IDisposable
     public void CopyThenRemove_WhenTheCopyFails_KeepsTheSource()
     {
         MakeTree(_temp.At("etcd"));
-        Directory.CreateDirectory(_temp.At("copy.partial/member"));
-        File.WriteAllText(_temp.At("copy.partial/member/db"), "in the way");
+        TemporaryNode.Write(_temp.At("copy.partial/member/db"), "in the way");
 
         Assert.Throws<IOException>(() => NodeFileArchiver.CopyThenRemove(_temp.At("etcd"), _temp.At("copy")));
 
@@ -171,8 +169,6 @@ public sealed class ArchiveTests : IDisposable
         {
             if (Directory.Exists(there))
                 Directory.Delete(there, recursive: true);
-            if (Directory.Exists(Other))
-                Directory.Delete(Other, recursive: true);
         }
     }
 

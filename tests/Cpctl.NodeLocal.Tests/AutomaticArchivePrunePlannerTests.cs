@@ -42,19 +42,12 @@ public sealed class AutomaticArchivePrunePlannerTests
     }
 
     [Fact]
-    public void Remove_ServingUnknown_NeverTheNewestOfAnyOrigin() =>
-        Assert.Equal(
-            ["etcd60"],
-            AutomaticArchivePrunePlanner
-                .Remove(
-                    [Entry("etcd", 60, Own), Entry("etcd", 50, Own), Entry("etcd", 1, "b/1")],
-                    Limits(1, 7, 30, 10, 0),
-                    serving: null,
-                    _ => new DiskSpaceShortage("0", 0),
-                    Now
-                )
-                .Select(one => one.Entry.Path)
-        );
+    public void Remove_ServingUnknown_NeverTheNewestOfAnyOrigin()
+    {
+        ArchivedEntry[] entries = [Entry("etcd", 60, Own), Entry("etcd", 50, Own), Entry("etcd", 1, "b/1")];
+
+        Assert.Equal("etcd60", Names(entries, Limits(1, 7, 30, 10, 0), missing: 0, serving: null));
+    }
 
     [Fact]
     public void Remove_OneFileSystemIsShort_OnlyItsEntriesGo()
@@ -114,11 +107,11 @@ public sealed class AutomaticArchivePrunePlannerTests
                 }
             );
 
-    private static string Names(ArchivedEntry[] entries, ArchiveAutoPruneLimits limits, long missing) =>
+    private static string Names(ArchivedEntry[] entries, ArchiveAutoPruneLimits limits, long missing, string? serving = Own) =>
         string.Join(
             ' ',
             AutomaticArchivePrunePlanner
-                .Remove(entries, limits, Own, _ => new DiskSpaceShortage("0", missing), Now)
+                .Remove(entries, limits, serving, _ => new DiskSpaceShortage("0", missing), Now)
                 .Select(one => one.Entry.Path)
         );
 

@@ -185,12 +185,8 @@ public sealed class CriClientTests : IAsyncLifetime
     [InlineData("""{"containerd": {"runtimes": {"runc": {"runtimeType": "io.containerd.runc.v2", "options": null}}}}""", false)]
     [InlineData("""{"containerd": {"defaultRuntimeName": "kata", "runtimes": {"kata": {"runtimeType": "io.containerd.kata.v2"}}}}""", null)]
     [InlineData("{}", null)]
-    public async Task Settings_CgroupDriver_IsThatOfTheDefaultRuntime(string text, bool? expected)
-    {
-        _runtime.On("runtime.v1.RuntimeService/Status", StatusRequest.Parser, _ => new StatusResponse { Info = { ["config"] = text } });
-
-        Assert.Equal(expected, (await _client.SettingsAsync(Token)).UsesSystemdCgroups);
-    }
+    public async Task Settings_CgroupDriver_IsThatOfTheDefaultRuntime(string text, bool? expected) =>
+        Assert.Equal(expected, (await SettingsOfAsync(text)).UsesSystemdCgroups);
 
     // As containerd 1.7 tells of a configuration in which somebody wrote only the options.
     [Theory]
@@ -204,12 +200,8 @@ public sealed class CriClientTests : IAsyncLifetime
         null
     )]
     [InlineData("{}", null)]
-    public async Task Settings_RuntimeWithoutType_IsNamed(string text, string? expected)
-    {
-        _runtime.On("runtime.v1.RuntimeService/Status", StatusRequest.Parser, _ => new StatusResponse { Info = { ["config"] = text } });
-
-        Assert.Equal(expected, (await _client.SettingsAsync(Token)).RuntimeWithoutType);
-    }
+    public async Task Settings_RuntimeWithoutType_IsNamed(string text, string? expected) =>
+        Assert.Equal(expected, (await SettingsOfAsync(text)).RuntimeWithoutType);
 
     [Theory]
     [InlineData("""{"cni": {"binDir": "/usr/lib/cni"}, "enableSelinux": true}""", "/usr/lib/cni", true)]
@@ -220,9 +212,7 @@ public sealed class CriClientTests : IAsyncLifetime
     )]
     public async Task Settings_OfBothContainerds_AreRead(string text, string directories, bool selinux)
     {
-        _runtime.On("runtime.v1.RuntimeService/Status", StatusRequest.Parser, _ => new StatusResponse { Info = { ["config"] = text } });
-
-        var settings = await _client.SettingsAsync(Token);
+        var settings = await SettingsOfAsync(text);
 
         Assert.Equal((directories, selinux), (string.Join(' ', settings.NetworkPluginDirectories), settings.UsesSELinux));
     }
@@ -233,12 +223,8 @@ public sealed class CriClientTests : IAsyncLifetime
     [InlineData("""{"registry": {"configPath": "/etc/docker/certs.d"}}""", false)]
     [InlineData("""{"registry": {"configPath": ""}}""", false)]
     [InlineData("{}", null)]
-    public async Task Settings_RegistryHosts_AreReadWhereTheConfigurationSaysSo(string text, bool? expected)
-    {
-        _runtime.On("runtime.v1.RuntimeService/Status", StatusRequest.Parser, _ => new StatusResponse { Info = { ["config"] = text } });
-
-        Assert.Equal(expected, (await _client.SettingsAsync(Token)).ReadsRegistryHosts);
-    }
+    public async Task Settings_RegistryHosts_AreReadWhereTheConfigurationSaysSo(string text, bool? expected) =>
+        Assert.Equal(expected, (await SettingsOfAsync(text)).ReadsRegistryHosts);
 
     [Fact]
     public async Task AnyCall_WithoutARuntime_SaysThatItIsUnreachable()
@@ -269,6 +255,12 @@ public sealed class CriClientTests : IAsyncLifetime
 
             Assert.Single(await ListAgainAsync(client));
         }
+    }
+
+    private Task<ReportedRuntimeConfig> SettingsOfAsync(string config)
+    {
+        _runtime.On("runtime.v1.RuntimeService/Status", StatusRequest.Parser, _ => new StatusResponse { Info = { ["config"] = config } });
+        return _client.SettingsAsync(Token);
     }
 
     /// <summary>Lists images with one retry, because a call that used the old connection before its end was noticed fails once.</summary>

@@ -49,8 +49,7 @@ public sealed class ImageExtractorTests : IImageContentReader, IDisposable
 
         if (expected is null)
         {
-            var refusal = await Assert.ThrowsAsync<ImageContentException>(TakeAsync);
-            Assert.StartsWith("it has no file /usr/local/bin/kubelet or /usr/bin/kubelet", refusal.Message, StringComparison.Ordinal);
+            Assert.StartsWith("it has no file /usr/local/bin/kubelet or /usr/bin/kubelet", await RefusalAsync(), StringComparison.Ordinal);
             Assert.False(File.Exists(Taken));
         }
         else
@@ -93,11 +92,7 @@ public sealed class ImageExtractorTests : IImageContentReader, IDisposable
         Assert.Equal("own", await File.ReadAllTextAsync(Taken, Token));
 
         _target = Index(("arm64", other));
-        Assert.Contains(
-            "architecture amd64",
-            (await Assert.ThrowsAsync<ImageContentException>(TakeAsync)).Message,
-            StringComparison.Ordinal
-        );
+        Assert.Contains("architecture amd64", await RefusalAsync(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -107,11 +102,7 @@ public sealed class ImageExtractorTests : IImageContentReader, IDisposable
         _target = Manifest([digest]);
         _blobs[digest] = Layer("usr/bin/kubelet=two");
 
-        Assert.StartsWith(
-            "a part of it is damaged",
-            (await Assert.ThrowsAsync<ImageContentException>(TakeAsync)).Message,
-            StringComparison.Ordinal
-        );
+        Assert.StartsWith("a part of it is damaged", await RefusalAsync(), StringComparison.Ordinal);
         Assert.False(File.Exists(Taken));
     }
 
@@ -128,6 +119,8 @@ public sealed class ImageExtractorTests : IImageContentReader, IDisposable
     }
 
     private Task TakeAsync() => new ImageExtractor(this, "amd64").TakeAsync("image", Places, Taken, Token);
+
+    private async Task<string> RefusalAsync() => (await Assert.ThrowsAsync<ImageContentException>(TakeAsync)).Message;
 
     private string Manifest(IEnumerable<string> layers) =>
         Keep(new JsonObject { ["layers"] = new JsonArray([.. layers.Select(digest => new JsonObject { ["digest"] = digest })]) });

@@ -13,13 +13,9 @@ public sealed class KubeletRollbackScriptTests : IDisposable
 
     public KubeletRollbackScriptTests()
     {
-        AtomicFile.Write(_node.Paths.KubeletConfigFile, Bad, FileModes.Secret);
-        AtomicFile.Write(
-            _node.Paths.KubeletGuardFile,
-            KubeletRollbackScript.Script(_node.Paths, path => path, "/bin/true"),
-            FileModes.Public
-        );
-        DirectoryCreator.Ensure(_node.Paths.RunDirectory);
+        AtomicFile.Write(Paths.KubeletConfigFile, Bad, FileModes.Secret);
+        AtomicFile.Write(Paths.KubeletGuardFile, KubeletRollbackScript.Script(Paths, path => path, "/bin/true"), FileModes.Public);
+        DirectoryCreator.Ensure(Paths.RunDirectory);
     }
 
     private NodePaths Paths => _node.Paths;

@@ -25,11 +25,7 @@ public sealed class KubeletUnitsTests
 
     [Fact]
     public void DropIn_OfTheKubelet_LooksAfterATrialFirstAndStartsWithoutTheGuardToo() =>
-        Assert.Contains(
-            "ExecStartPre=-/bin/sh /var/lib/cpctl/bin/kubelet-guard before-start\n",
-            Units["/etc/systemd/system/kubelet.service.d/20-cpctl.conf"],
-            StringComparison.Ordinal
-        );
+        AssertUnitHas("kubelet.service.d/20-cpctl.conf", "ExecStartPre=-/bin/sh /var/lib/cpctl/bin/kubelet-guard before-start\n");
 
     [Fact]
     public void Units_KubeletWithAndWithoutAUnitOfItsOwn_BringOneWhereNoneIs()
@@ -91,30 +87,20 @@ public sealed class KubeletUnitsTests
     [Fact]
     public void TrialUnits_AreStartedByTheAgentsMark()
     {
-        Assert.Contains(
-            "PathExists=/run/cpctl/kubelet.trial\n",
-            Units["/etc/systemd/system/" + KubeletUnits.TrialPath],
-            StringComparison.Ordinal
-        );
-        Assert.Contains(
-            "ExecStart=/bin/sh /var/lib/cpctl/bin/kubelet-guard watch\n",
-            Units["/etc/systemd/system/cpctl-kubelet-trial.service"],
-            StringComparison.Ordinal
-        );
+        AssertUnitHas(KubeletUnits.TrialPath, "PathExists=/run/cpctl/kubelet.trial\n");
+        AssertUnitHas("cpctl-kubelet-trial.service", "ExecStart=/bin/sh /var/lib/cpctl/bin/kubelet-guard watch\n");
     }
 
     [Fact]
     public void RestartUnits_AreAskedByTheAgentsFile_AndTakeItAwayFirst()
     {
-        Assert.Contains(
-            "PathExists=/run/cpctl/kubelet.restart\n",
-            Units["/etc/systemd/system/" + KubeletUnits.RestartPath],
-            StringComparison.Ordinal
-        );
-        Assert.Contains(
-            "ExecStart=/bin/rm -f /run/cpctl/kubelet.restart\nExecStart=/usr/bin/systemctl restart kubelet.service\n",
-            Units["/etc/systemd/system/cpctl-kubelet-restart.service"],
-            StringComparison.Ordinal
+        AssertUnitHas(KubeletUnits.RestartPath, "PathExists=/run/cpctl/kubelet.restart\n");
+        AssertUnitHas(
+            "cpctl-kubelet-restart.service",
+            "ExecStart=/bin/rm -f /run/cpctl/kubelet.restart\nExecStart=/usr/bin/systemctl restart kubelet.service\n"
         );
     }
+
+    private static void AssertUnitHas(string unit, string text) =>
+        Assert.Contains(text, Units["/etc/systemd/system/" + unit], StringComparison.Ordinal);
 }

@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.Api.Tests.Testing;
 using Cpctl.NodeLocal.Registries;
 
 namespace Cpctl.NodeLocal.Tests.Registries;
@@ -11,11 +10,11 @@ public sealed class ContainerdRegistryConfigTests : IDisposable
 {
     private const string Host = "registry.example.org:5000";
 
-    private readonly TempDirectory _root = new();
+    private readonly TemporaryNode _node = new();
 
-    private NodePaths Paths => new(_root.Path);
+    private NodePaths Paths => _node.Paths;
 
-    public void Dispose() => _root.Dispose();
+    public void Dispose() => _node.Dispose();
 
     [Fact]
     public void Apply_Registry_IsWrittenOnceAndRemovedWhenNobodyNamesIt()
@@ -48,8 +47,7 @@ public sealed class ContainerdRegistryConfigTests : IDisposable
     [InlineData("ca.crt")]
     public void Apply_FolderOfTheMachinesOwner_StaysAndIsTold(string file)
     {
-        Directory.CreateDirectory(In(Host));
-        File.WriteAllText(In(Host, file), "own");
+        TemporaryNode.Write(In(Host, file), "own");
 
         var result = Apply(new RegistrySpec { Host = Host, Mirrors = ["https://mirror.example.org"] });
 
@@ -87,8 +85,7 @@ public sealed class ContainerdRegistryConfigTests : IDisposable
     [Fact]
     public void Apply_AuthoritiesAlone_AreThoseOfAnInterruptedRun()
     {
-        Directory.CreateDirectory(In(Host));
-        File.WriteAllText(In(Host, "cpctl-ca.pem"), "old");
+        TemporaryNode.Write(In(Host, "cpctl-ca.pem"), "old");
 
         Assert.Equal(new(true, null), Apply(new RegistrySpec { Host = Host }));
         Assert.True(File.Exists(In(Host, "hosts.toml")));

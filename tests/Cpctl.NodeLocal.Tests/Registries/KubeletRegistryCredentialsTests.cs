@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Cpctl.Api.Tests.Testing;
 using Cpctl.NodeLocal.Registries;
 
 namespace Cpctl.NodeLocal.Tests.Registries;
@@ -11,11 +10,11 @@ public sealed class KubeletRegistryCredentialsTests : IDisposable
         """{"auths": {"a.example.org": {"auth": "bmV3"}}, "credsStore": "pass"}"""
     );
 
-    private readonly TempDirectory _root = new();
+    private readonly TemporaryNode _node = new();
 
-    private NodePaths Paths => new(_root.Path);
+    private NodePaths Paths => _node.Paths;
 
-    public void Dispose() => _root.Dispose();
+    public void Dispose() => _node.Dispose();
 
     [Theory]
     [InlineData(null, """{"auths": {"a.example.org": {"auth": "bmV3"}}}""")]
@@ -26,7 +25,7 @@ public sealed class KubeletRegistryCredentialsTests : IDisposable
     public void Add_Credentials_ReplaceThoseOfTheirRegistryAlone(string? before, string after)
     {
         if (before is not null)
-            Write(before);
+            TemporaryNode.Write(Paths.RegistryCredentialsFile, before);
         Assert.True(Add());
         Assert.False(Add());
         Assert.True(JsonNode.DeepEquals(JsonNode.Parse(after), JsonNode.Parse(File.ReadAllText(Paths.RegistryCredentialsFile))));
@@ -38,17 +37,11 @@ public sealed class KubeletRegistryCredentialsTests : IDisposable
     [InlineData("[]")]
     public void Add_FileThatNobodyCanRead_IsArchived(string before)
     {
-        Write(before);
+        TemporaryNode.Write(Paths.RegistryCredentialsFile, before);
         Assert.True(Add());
         Assert.Equal(before, File.ReadAllText(Assert.Single(Directory.GetFiles(Paths.ArchiveDirectory))));
         Assert.NotNull(DockerConfigCredentials.Read(Paths.RegistryCredentialsFile).For("a.example.org/etcd:1"));
     }
 
     private bool Add() => new KubeletRegistryCredentials(Paths, TimeProvider.System).Add(Given);
-
-    private void Write(string text)
-    {
-        Directory.CreateDirectory(Paths.KubeletDirectory);
-        File.WriteAllText(Paths.RegistryCredentialsFile, text);
-    }
 }

@@ -10,19 +10,12 @@ public sealed class PullFailureTests
         "container runtime at /run/containerd/containerd.sock: PullImage r.example/etcd:1: failed to pull and unpack image \"r.example/etcd:1\": ";
     private const string Resolve = Pull + "failed to resolve reference \"r.example/etcd:1\": ";
     private const string Request = Resolve + "failed to do request: Head \"https://r.example/v2/etcd/manifests/1\": ";
+    private const string Status = Resolve + "pulling from host r.example failed with status code [manifests 1]: ";
     private const string Layer = "sha256:c6946699403895e953c76d179ab29cd94158cbc11dd73bc75d23dc1c677931ae";
 
     [Theory]
-    [InlineData(
-        Resolve + "pulling from host r.example failed with status code [manifests 1]: 401 Unauthorized",
-        "refuses access",
-        "credentials"
-    )]
-    [InlineData(
-        Resolve + "pulling from host r.example failed with status code [manifests 1]: 403 Forbidden",
-        "refuses access",
-        "credentials"
-    )]
+    [InlineData(Status + "401 Unauthorized", "refuses access", "credentials")]
+    [InlineData(Status + "403 Forbidden", "refuses access", "credentials")]
     [InlineData(Resolve + "r.example/etcd:1: not found", "does not have it", "version")]
     [InlineData(
         Pull
@@ -32,21 +25,9 @@ public sealed class PullFailureTests
         "does not have it",
         "Push"
     )]
-    [InlineData(
-        Resolve + "pulling from host r.example failed with status code [manifests 1]: 429 Too Many Requests",
-        "limits how often",
-        "Wait"
-    )]
-    [InlineData(
-        Resolve + "pulling from host r.example failed with status code [manifests 1]: 500 Internal Server Error",
-        "does not work",
-        "log"
-    )]
-    [InlineData(
-        Resolve + "pulling from host r.example failed with status code [manifests 1]: 503 Service Unavailable",
-        "does not work",
-        "log"
-    )]
+    [InlineData(Status + "429 Too Many Requests", "limits how often", "Wait")]
+    [InlineData(Status + "500 Internal Server Error", "does not work", "log")]
+    [InlineData(Status + "503 Service Unavailable", "does not work", "log")]
     [InlineData(
         Pull
             + "failed commit on ref \"layer-"
