@@ -55,7 +55,7 @@ public sealed class ComponentCredentialsTests : IDisposable
     {
         _node.Ensure();
         var (apiServer, scheduler) = (Version("kube-apiserver"), Version("kube-scheduler"));
-        File.Delete(Path.Combine(_node.Paths.PkiDirectory, "scheduler.key"));
+        File.Delete(_node.PkiFile("scheduler.key"));
 
         var outcome = _node.Ensure();
 
@@ -91,7 +91,7 @@ public sealed class ComponentCredentialsTests : IDisposable
                 File.Delete(key);
                 break;
             case "added":
-                File.Copy(Path.Combine(_node.Paths.PkiDirectory, "apiserver.key"), Path.Combine(directory, "pki/apiserver.key"));
+                File.Copy(_node.PkiFile("apiserver.key"), Path.Combine(directory, "pki/apiserver.key"));
                 break;
             case "exposed":
                 File.SetUnixFileMode(key, FileModes.Public);
@@ -103,7 +103,7 @@ public sealed class ComponentCredentialsTests : IDisposable
 
         Assert.True(_node.Ensure().Changed);
 
-        Assert.Equal(File.ReadAllText(Path.Combine(_node.Paths.PkiDirectory, "scheduler.key")), File.ReadAllText(key));
+        Assert.Equal(File.ReadAllText(_node.PkiFile("scheduler.key")), File.ReadAllText(key));
         Assert.False(File.Exists(Path.Combine(directory, "pki/apiserver.key")));
         Assert.Equal(FileModes.Secret, File.GetUnixFileMode(key));
         Assert.False(_node.Ensure().Changed);
@@ -126,15 +126,8 @@ public sealed class ComponentCredentialsTests : IDisposable
 
     private static async Task<string> OwnerOfAsync(string path)
     {
-        using var stat = System.Diagnostics.Process.Start(
-            new System.Diagnostics.ProcessStartInfo("stat", ["-L", "-c", "%u:%g", path])
-            {
-                RedirectStandardOutput = true,
-                UseShellExecute = false,
-            }
-        )!;
-        var owner = await stat.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
-        await stat.WaitForExitAsync(TestContext.Current.CancellationToken);
-        return owner.Trim();
+        var stat = await ProgramRunResult.RunAsync("stat", ["-L", "-c", "%u:%g", path], TestContext.Current.CancellationToken);
+        Assert.True(stat.ExitCode == 0, stat.Error);
+        return stat.Output.Trim();
     }
 }

@@ -1,4 +1,4 @@
-using System.Diagnostics;
+using Cpctl.NodeLocal;
 
 namespace Cpctl.Pki.Tests;
 
@@ -7,18 +7,13 @@ internal static class OpenSsl
 {
     internal static async Task<string> RunAsync(params string[] arguments)
     {
-        var start = new ProcessStartInfo("openssl", arguments)
-        {
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-            UseShellExecute = false,
-        };
-        using var process = Process.Start(start)!;
-        var output = process.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
-        var error = process.StandardError.ReadToEndAsync(TestContext.Current.CancellationToken);
-        await process.WaitForExitAsync(TestContext.Current.CancellationToken);
-        var text = await output + await error;
-        Assert.True(process.ExitCode == 0, $"openssl {string.Join(' ', arguments)}: {text}");
+        var run = await ProgramRunResult.RunAsync("openssl", arguments, TestContext.Current.CancellationToken);
+        var text = run.Output + run.Error;
+        Assert.True(run.ExitCode == 0, $"openssl {string.Join(' ', arguments)}: {text}");
         return text;
     }
+
+    /// <summary>Verifies a certificate strictly, at the time of the given clock.</summary>
+    internal static Task<string> VerifyAsync(TimeProvider time, string purpose, params string[] arguments) =>
+        RunAsync(["verify", "-x509_strict", "-attime", time.GetUtcNow().ToUnixTimeSeconds().ToString(), "-purpose", purpose, .. arguments]);
 }

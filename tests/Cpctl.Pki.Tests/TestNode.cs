@@ -28,4 +28,6 @@ internal sealed class TestNode : IDisposable
     public void Dispose() => Directory.Delete(Paths.Root, recursive: true);
 
     internal CredentialsUpdateResult Ensure() => NodeCredentials.EnsureControlPlane(Signers, Settings, Identity, Paths, Time);
+
+    internal string PkiFile(string name) => Path.Combine(Paths.PkiDirectory, name);
 }

@@ -14,6 +14,7 @@ using Cpctl.Pki.Leaves;
 using Cpctl.Pki.Rotation.Hooks;
 using Cpctl.Pki.Sealing;
 using Cpctl.Pki.Signers;
+using Cpctl.Pki.Tests.Rotation.Hooks;
 
 namespace Cpctl.Pki.Tests.Fuzz;
 
@@ -45,8 +46,8 @@ internal sealed class PkiReaders : IDisposable
     public IReadOnlyList<FuzzedReader> All()
     {
         var authority = Signers.Cluster.Active;
-        var leaf = File.ReadAllText(Path.Combine(_node.Paths.PkiDirectory, "apiserver.crt"));
-        var leafKey = File.ReadAllText(Path.Combine(_node.Paths.PkiDirectory, "apiserver.key"));
+        var leaf = File.ReadAllText(_node.PkiFile("apiserver.crt"));
+        var leafKey = File.ReadAllText(_node.PkiFile("apiserver.key"));
         var (pairs, kubeconfig) = (
             FuzzedReader.Texts(leaf + leafKey, authority.CertificatePem, leafKey),
             File.ReadAllText(_node.Paths.AdminKubeconfig)
@@ -203,16 +204,12 @@ internal sealed class PkiReaders : IDisposable
     private Secret TokenSecret()
     {
         var claims =
-            """{"iss":"kubernetes/serviceaccount","kubernetes.io/serviceaccount/namespace":"a","kubernetes.io/serviceaccount/secret.name":"t"}"""u8;
-        var content = $"e30.{System.Buffers.Text.Base64Url.EncodeToString(claims)}";
-        var token =
-            $"{content}.{System.Buffers.Text.Base64Url.EncodeToString(Signers.ServiceAccounts.Active.SignToken(Encoding.UTF8.GetBytes(content)))}";
-        return new Secret
-        {
-            Metadata = new ObjectMeta { Name = "t", Namespace = "a" },
-            Type = LegacyServiceAccountToken.SecretType,
-            Data = new Dictionary<string, byte[]>(StringComparer.Ordinal) { ["token"] = Encoding.UTF8.GetBytes(token) },
-        };
+            """{"iss":"kubernetes/serviceaccount","kubernetes.io/serviceaccount/namespace":"a","kubernetes.io/serviceaccount/secret.name":"t"}""";
+        return LegacyServiceAccountTokenTests.Secret(
+            LegacyServiceAccountTokenTests.Token(claims, Signers.ServiceAccounts.Active),
+            "t",
+            "a"
+        );
     }
 
     private string Write(string name, byte[] content)

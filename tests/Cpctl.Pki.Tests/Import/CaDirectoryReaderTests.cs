@@ -22,7 +22,7 @@ public sealed class CaDirectoryReaderTests : IDisposable
         Write("etcd/ca", Make());
         Write("front-proxy-ca", Make());
 
-        var import = CaDirectoryReader.Read(_directory, Now);
+        var import = Read();
 
         Assert.Empty(import.Problems);
         var signers = SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.9:6443" }, import, TimeProvider.System);
@@ -35,7 +35,7 @@ public sealed class CaDirectoryReaderTests : IDisposable
     {
         Write("etcd/ca", Make(rsa: true));
 
-        var import = CaDirectoryReader.Read(_directory, Now);
+        var import = Read();
 
         Assert.Empty(import.Problems);
         Assert.Equal(CaKind.Etcd, Assert.Single(import.Authorities).Key);
@@ -43,7 +43,7 @@ public sealed class CaDirectoryReaderTests : IDisposable
 
     [Fact]
     public void Read_EmptyDirectory_SaysWhatIsLookedFor() =>
-        Assert.Contains("etcd/ca.crt", Assert.Single(CaDirectoryReader.Read(_directory, Now).Problems), StringComparison.Ordinal);
+        Assert.Contains("etcd/ca.crt", Assert.Single(Read().Problems), StringComparison.Ordinal);
 
     [Theory]
     [InlineData("not a CA", "CA:TRUE")]
@@ -59,7 +59,7 @@ public sealed class CaDirectoryReaderTests : IDisposable
     {
         Write("ca", Make(fault));
 
-        var problem = Assert.Single(CaDirectoryReader.Read(_directory, Now).Problems);
+        var problem = Assert.Single(Read().Problems);
 
         Assert.Contains(expected, problem, StringComparison.Ordinal);
         Assert.StartsWith(Path.Combine(_directory, "ca.crt"), problem, StringComparison.Ordinal);
@@ -107,7 +107,7 @@ public sealed class CaDirectoryReaderTests : IDisposable
         if (fault == "readable for all")
             File.SetUnixFileMode(Path.Combine(_directory, "ca.key"), FileModes.Secret | UnixFileMode.OtherRead);
 
-        var import = CaDirectoryReader.Read(_directory, Now);
+        var import = Read();
 
         Assert.Contains(expected, Assert.Single(import.Problems), StringComparison.Ordinal);
         Assert.Empty(import.Authorities);
@@ -121,7 +121,7 @@ public sealed class CaDirectoryReaderTests : IDisposable
         var authority = policy.Intermediate(Now, length: 0);
         Write("ca", (authority.Chain, authority.Key.ToPem()));
 
-        var import = CaDirectoryReader.Read(_directory, Now);
+        var import = Read();
 
         Assert.Empty(import.Problems);
         var found = import.Authorities[CaKind.Cluster];
@@ -179,7 +179,7 @@ public sealed class CaDirectoryReaderTests : IDisposable
         };
         Write("ca", (chain, authority.Key.ToPem()));
 
-        var import = CaDirectoryReader.Read(_directory, Now);
+        var import = Read();
 
         Assert.Empty(import.Authorities);
         Assert.Contains(expected, Assert.Single(import.Problems), StringComparison.Ordinal);
@@ -192,11 +192,7 @@ public sealed class CaDirectoryReaderTests : IDisposable
         Write("ca", pair);
         Write("front-proxy-ca", pair);
 
-        Assert.Contains(
-            "ca and front-proxy-ca use the same key",
-            Assert.Single(CaDirectoryReader.Read(_directory, Now).Problems),
-            StringComparison.Ordinal
-        );
+        Assert.Contains("ca and front-proxy-ca use the same key", Assert.Single(Read().Problems), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -223,6 +219,8 @@ public sealed class CaDirectoryReaderTests : IDisposable
 
         Assert.Empty(CaDirectoryReader.Read(_directory, TimeProvider.System.GetUtcNow()).Problems);
     }
+
+    private CaImportResult Read() => CaDirectoryReader.Read(_directory, Now);
 
     private void Write(string name, (string Certificate, string Key) pair)
     {

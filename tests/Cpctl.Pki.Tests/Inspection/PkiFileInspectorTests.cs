@@ -13,9 +13,9 @@ public sealed class PkiFileInspectorTests : IDisposable
 
     public PkiFileInspectorTests() => _node.Ensure();
 
-    private string Certificate => Path.Combine(_node.Paths.PkiDirectory, "apiserver.crt");
+    private string Certificate => _node.PkiFile("apiserver.crt");
 
-    private string Key => Path.Combine(_node.Paths.PkiDirectory, "apiserver.key");
+    private string Key => _node.PkiFile("apiserver.key");
 
     public void Dispose() => _node.Dispose();
 
@@ -142,7 +142,7 @@ public sealed class PkiFileInspectorTests : IDisposable
                 );
                 break;
             case "kubeconfig-without-file":
-                File.Delete(Path.Combine(_node.Paths.PkiDirectory, "scheduler.crt"));
+                File.Delete(_node.PkiFile("scheduler.crt"));
                 return (_node.Paths.SchedulerKubeconfig, null);
             case "kubeconfig-no-base64":
                 File.WriteAllText(

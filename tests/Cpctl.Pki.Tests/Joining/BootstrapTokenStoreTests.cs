@@ -10,17 +10,20 @@ public sealed class BootstrapTokenStoreTests
 {
     private readonly FakeKubernetes _api = new();
     private readonly FakeTimeProvider _time = new(JoinCase.Now);
+    private readonly BootstrapTokenStore _sut;
+
+    public BootstrapTokenStoreTests() => _sut = new BootstrapTokenStore(_api, _time);
+
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData(NodeRole.ControlPlane, 1, true)]
     [InlineData(NodeRole.Worker, 24, false)]
     public async Task Create_ThenList_ShowsRoleExpiryAndUseButNoSecret(NodeRole role, int hours, bool singleUse)
     {
-        var tokens = new BootstrapTokenStore(_api, _time);
+        var token = await _sut.CreateAsync(role, null, "for the lab", Token);
 
-        var token = await tokens.CreateAsync(role, null, "for the lab", TestContext.Current.CancellationToken);
-
-        var listed = Assert.Single(await tokens.ListAsync(TestContext.Current.CancellationToken));
+        var listed = Assert.Single(await _sut.ListAsync(Token));
         Assert.Equal(new BootstrapTokenMetadata(token.Id, role, _time.GetUtcNow().AddHours(hours), singleUse, null, "for the lab"), listed);
         Assert.DoesNotContain(token.Secret, listed.ToString());
         Assert.DoesNotContain(token.Secret, token.ToString());
@@ -29,21 +32,19 @@ public sealed class BootstrapTokenStoreTests
     [Fact]
     public async Task Delete_ByWholeTokenOrId_RemovesIt()
     {
-        var tokens = new BootstrapTokenStore(_api, _time);
-        var token = await tokens.CreateAsync(NodeRole.Worker, null, null, TestContext.Current.CancellationToken);
+        var token = await _sut.CreateAsync(NodeRole.Worker, null, null, Token);
 
-        Assert.True(await tokens.DeleteAsync(token.Value, TestContext.Current.CancellationToken));
-        Assert.False(await tokens.DeleteAsync(token.Id, TestContext.Current.CancellationToken));
+        Assert.True(await _sut.DeleteAsync(token.Value, Token));
+        Assert.False(await _sut.DeleteAsync(token.Id, Token));
     }
 
     [Fact]
     public async Task Ensure_Repeated_LeavesTheFirst()
     {
-        var tokens = new BootstrapTokenStore(_api, _time);
         var token = BootstrapToken.Generate();
 
-        Assert.True(await tokens.EnsureAsync(token, NodeRole.Worker, null, null, TestContext.Current.CancellationToken));
-        Assert.False(await tokens.EnsureAsync(token, NodeRole.Worker, null, null, TestContext.Current.CancellationToken));
+        Assert.True(await _sut.EnsureAsync(token, NodeRole.Worker, null, null, Token));
+        Assert.False(await _sut.EnsureAsync(token, NodeRole.Worker, null, null, Token));
     }
 
     [Theory]
@@ -59,15 +60,8 @@ public sealed class BootstrapTokenStoreTests
     [Fact]
     public async Task List_AmongOtherSecrets_SkipsThem()
     {
-        await _api.CreateAsync(
-            ResourceTypes.Secrets,
-            new Secret
-            {
-                Metadata = new ObjectMeta { Name = "x", Namespace = "kube-system" },
-            },
-            TestContext.Current.CancellationToken
-        );
+        await _api.CreateAsync(ResourceTypes.Secrets, new Secret { Metadata = { Name = "x", Namespace = "kube-system" } }, Token);
 
-        Assert.Empty(await new BootstrapTokenStore(_api, _time).ListAsync(TestContext.Current.CancellationToken));
+        Assert.Empty(await _sut.ListAsync(Token));
     }
 }

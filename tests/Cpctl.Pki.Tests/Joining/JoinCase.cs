@@ -94,17 +94,28 @@ internal sealed class JoinCase : IDisposable
         Groups = uid is null ? ["cpctl:workers"] : ["cpctl:workers", $"cpctl:node:{uid}"];
     }
 
-    internal void UseToken(string by) => Annotate(WellKnownNames.UsedByAnnotation, by);
+    /// <summary>Records the eviction of a worker.</summary>
+    internal void Evict(string name, string uid, string? key = null) =>
+        Evicted.Add(
+            new EvictedNode
+            {
+                Name = name,
+                Uid = uid,
+                Role = NodeRoles.Worker,
+                EvictedAt = Now,
+                Key = key,
+            }
+        );
+
+    internal void UseToken(string by) =>
+        TokenSecret!.Metadata.Annotations = new Dictionary<string, string>(TokenSecret.Metadata.Annotations!, StringComparer.Ordinal)
+        {
+            [WellKnownNames.UsedByAnnotation] = by,
+        };
 
     internal void SetToken(string field, string value) =>
         TokenSecret!.Data = new Dictionary<string, byte[]>(TokenSecret.Data!, StringComparer.Ordinal)
         {
             [field] = Encoding.UTF8.GetBytes(value),
-        };
-
-    private void Annotate(string key, string value) =>
-        TokenSecret!.Metadata.Annotations = new Dictionary<string, string>(TokenSecret.Metadata.Annotations!, StringComparer.Ordinal)
-        {
-            [key] = value,
         };
 }

@@ -34,24 +34,10 @@ public sealed class JoinRequestPolicyTests
         ["token expired"] = (c => c.SetToken("expiration", "2030-01-02T03:04:05Z"), "TokenExpired"),
         ["token expiry unreadable"] = (c => c.SetToken("expiration", "tomorrow"), "TokenExpired"),
         ["token used by another key"] = (c => c.UseToken("sha256:00"), "TokenUsed"),
-        ["token used by this key"] = (c => c.UseToken("sha256:" + Convert.ToHexStringLower(SHA256.HashData(c.Key.PublicKeyInfo))), null),
+        ["token used by this key"] = (c => c.UseToken(c.KeyFingerprint), null),
         ["name of a control-plane node"] = (c => c.ControlPlaneNode = new ControlPlaneNode(), "NameTaken"),
-        ["same name, same sealing key"] = (
-            c =>
-            {
-                c.ControlPlaneNode = new ControlPlaneNode();
-                c.SealedTo = c.Sealing.PublicKey.Fingerprint;
-            },
-            null
-        ),
-        ["same name, another sealing key"] = (
-            c =>
-            {
-                c.ControlPlaneNode = new ControlPlaneNode();
-                c.SealedTo = "sha256:11";
-            },
-            "NameTaken"
-        ),
+        ["same name, same sealing key"] = (c => AdmitEarlier(c, sealedTo: c.Sealing.PublicKey.Fingerprint), null),
+        ["same name, another sealing key"] = (c => AdmitEarlier(c, sealedTo: "sha256:11"), "NameTaken"),
         ["name of a ready node"] = (c => c.KubeNode = Ready, "NameTaken"),
         ["name of a dead node"] = (c => c.KubeNode = new KubeNode { Status = new KubeNodeStatus() }, null),
         ["address of another node"] = (c => c.Addresses["10.0.0.12"] = "cp1", "AddressTaken"),
@@ -70,74 +56,20 @@ public sealed class JoinRequestPolicyTests
         ["garbage"] = (c => c.Pem = "garbage", "Malformed"),
         ["empty"] = (c => c.Pem = "", "Malformed"),
         ["signature by another key"] = (c => c.Pem = Forged(c.Pem), "Malformed"),
-        ["no sealing key"] = (c => c.Pem = Pem(c, "CN=cpctl:agent:cp2, O=cpctl:agents", ["cp2"], ["10.0.0.12"], []), "Malformed"),
-        ["two sealing keys"] = (
-            c =>
-                c.Pem = Pem(
-                    c,
-                    "CN=cpctl:agent:cp2, O=cpctl:agents",
-                    ["cp2"],
-                    ["10.0.0.12"],
-                    [c.Sealing.PublicKey.Urn, c.Sealing.PublicKey.Urn]
-                ),
-            "Malformed"
-        ),
-        ["sealing key off the curve"] = (
-            c => c.Pem = Pem(c, "CN=cpctl:agent:cp2, O=cpctl:agents", ["cp2"], ["10.0.0.12"], ["urn:cpctl:sealing:AAAA"]),
-            "Malformed"
-        ),
-        ["masters"] = (
-            c => c.Pem = Pem(c, "CN=cpctl:agent:cp2, O=system:masters", ["cp2"], ["10.0.0.12"], [c.Sealing.PublicKey.Urn]),
-            "Malformed"
-        ),
-        ["two groups"] = (
-            c => c.Pem = Pem(c, "CN=cpctl:agent:cp2, O=cpctl:agents, O=system:masters", ["cp2"], ["10.0.0.12"], [c.Sealing.PublicKey.Urn]),
-            "Malformed"
-        ),
-        ["an operator's name"] = (
-            c => c.Pem = Pem(c, "CN=cpctl:operator:cp2, O=cpctl:agents", ["cp2"], ["10.0.0.12"], [c.Sealing.PublicKey.Urn]),
-            "Malformed"
-        ),
-        ["another node's name in SAN"] = (
-            c => c.Pem = Pem(c, "CN=cpctl:agent:cp2, O=cpctl:agents", ["cp1"], ["10.0.0.12"], [c.Sealing.PublicKey.Urn]),
-            "Malformed"
-        ),
-        ["a name more"] = (
-            c => c.Pem = Pem(c, "CN=cpctl:agent:cp2, O=cpctl:agents", ["cp2", "kubernetes"], ["10.0.0.12"], [c.Sealing.PublicKey.Urn]),
-            "Malformed"
-        ),
-        ["an address more"] = (
-            c => c.Pem = Pem(c, "CN=cpctl:agent:cp2, O=cpctl:agents", ["cp2"], ["10.0.0.12", "10.0.0.13"], [c.Sealing.PublicKey.Urn]),
-            "Malformed"
-        ),
-        ["loopback address"] = (
-            c => c.Pem = Pem(c, "CN=cpctl:agent:cp2, O=cpctl:agents", ["cp2"], ["127.0.0.1"], [c.Sealing.PublicKey.Urn]),
-            "Malformed"
-        ),
-        ["capital letters"] = (
-            c => c.Pem = Pem(c, "CN=cpctl:agent:CP2, O=cpctl:agents", ["CP2"], ["10.0.0.12"], [c.Sealing.PublicKey.Urn]),
-            "Malformed"
-        ),
-        ["a name with dots"] = (
-            c => c.Pem = Pem(c, "CN=cpctl:agent:a.b, O=cpctl:agents", ["a.b"], ["10.0.0.12"], [c.Sealing.PublicKey.Urn]),
-            null
-        ),
-        ["a mail address"] = (
-            c =>
-                c.Pem = Pem(
-                    c,
-                    "CN=cpctl:agent:cp2, O=cpctl:agents",
-                    ["cp2"],
-                    ["10.0.0.12"],
-                    [c.Sealing.PublicKey.Urn],
-                    mail: "root@example"
-                ),
-            "Malformed"
-        ),
-        ["an authority's constraints"] = (
-            c => c.Pem = Pem(c, "CN=cpctl:agent:cp2, O=cpctl:agents", ["cp2"], ["10.0.0.12"], [c.Sealing.PublicKey.Urn], isAuthority: true),
-            "Malformed"
-        ),
+        ["no sealing key"] = (c => c.Pem = Pem(c, uris: []), "Malformed"),
+        ["two sealing keys"] = (c => c.Pem = Pem(c, uris: [c.Sealing.PublicKey.Urn, c.Sealing.PublicKey.Urn]), "Malformed"),
+        ["sealing key off the curve"] = (c => c.Pem = Pem(c, uris: ["urn:cpctl:sealing:AAAA"]), "Malformed"),
+        ["masters"] = (c => c.Pem = Pem(c, subject: "CN=cpctl:agent:cp2, O=system:masters"), "Malformed"),
+        ["two groups"] = (c => c.Pem = Pem(c, subject: "CN=cpctl:agent:cp2, O=cpctl:agents, O=system:masters"), "Malformed"),
+        ["an operator's name"] = (c => c.Pem = Pem(c, subject: "CN=cpctl:operator:cp2, O=cpctl:agents"), "Malformed"),
+        ["another node's name in SAN"] = (c => c.Pem = Pem(c, names: ["cp1"]), "Malformed"),
+        ["a name more"] = (c => c.Pem = Pem(c, names: ["cp2", "kubernetes"]), "Malformed"),
+        ["an address more"] = (c => c.Pem = Pem(c, addresses: ["10.0.0.12", "10.0.0.13"]), "Malformed"),
+        ["loopback address"] = (c => c.Pem = Pem(c, addresses: ["127.0.0.1"]), "Malformed"),
+        ["capital letters"] = (c => c.Pem = Pem(c, subject: "CN=cpctl:agent:CP2, O=cpctl:agents", names: ["CP2"]), "Malformed"),
+        ["a name with dots"] = (c => c.Pem = Pem(c, subject: "CN=cpctl:agent:a.b, O=cpctl:agents", names: ["a.b"]), null),
+        ["a mail address"] = (c => c.Pem = Pem(c, mail: "root@example"), "Malformed"),
+        ["an authority's constraints"] = (c => c.Pem = Pem(c, isAuthority: true), "Malformed"),
         ["the API server's name"] = (
             c => c.Pem = NodeCsrBuilder.Create("kubernetes", "10.0.0.12", NodeRole.ControlPlane, c.Key, c.Sealing.PublicKey),
             "NameReserved"
@@ -153,38 +85,32 @@ public sealed class JoinRequestPolicyTests
             "TokenForOtherRole"
         ),
         ["name of a control-plane node"] = (c => c.ControlPlaneNode = new ControlPlaneNode(), "NameTaken"),
-        ["the endpoint's name"] = (c => c.Pem = NodeCsrBuilder.Create("lb", "10.0.0.12", NodeRole.Worker, c.Key, null), "NameReserved"),
-        ["the endpoint's address"] = (c => c.Pem = NodeCsrBuilder.Create("cp2", "10.0.0.10", NodeRole.Worker, c.Key, null), "AddressTaken"),
-        ["the service address"] = (c => c.Pem = NodeCsrBuilder.Create("cp2", "10.96.0.1", NodeRole.Worker, c.Key, null), "AddressTaken"),
+        ["the endpoint's name"] = (c => Name(c, "lb"), "NameReserved"),
+        ["the endpoint's address"] = (c => Address(c, "10.0.0.10"), "AddressTaken"),
+        ["the service address"] = (c => Address(c, "10.96.0.1"), "AddressTaken"),
         ["a sealing key"] = (
-            c => c.Pem = Pem(c, "CN=cpctl:agent:cp2, O=cpctl:workers", ["cp2"], ["10.0.0.12"], [c.Sealing.PublicKey.Urn]),
+            c => c.Pem = Pem(c, subject: "CN=cpctl:agent:cp2, O=cpctl:workers", uris: [c.Sealing.PublicKey.Urn]),
             "Malformed"
         ),
-        ["a number as name"] = (c => c.Pem = NodeCsrBuilder.Create("666", "10.0.0.12", NodeRole.Worker, c.Key, null), "NameReserved"),
-        ["a hexadecimal number as name"] = (
-            c => c.Pem = NodeCsrBuilder.Create("0x1f", "10.0.0.12", NodeRole.Worker, c.Key, null),
-            "NameReserved"
-        ),
-        ["an address as name"] = (c => c.Pem = NodeCsrBuilder.Create("1.2.3.4", "10.0.0.12", NodeRole.Worker, c.Key, null), "NameReserved"),
+        ["a number as name"] = (c => Name(c, "666"), "NameReserved"),
+        ["a hexadecimal number as name"] = (c => Name(c, "0x1f"), "NameReserved"),
+        ["an address as name"] = (c => Name(c, "1.2.3.4"), "NameReserved"),
         ["a name in the cluster's domain"] = (c => Name(c, "w1.cluster.local"), null),
         ["a Service's name"] = (c => Name(c, "hook.shop.svc"), "NameReserved"),
         ["a Service's full name"] = (c => Name(c, "hook.shop.svc.cluster.local"), "NameReserved"),
         ["a name that the API server's wildcard covers"] = (c => Name(c, "eu.api.example"), "NameReserved"),
-        ["a mapped address"] = (c => c.Pem = NodeCsrBuilder.Create("cp2", "::ffff:10.0.0.10", NodeRole.Worker, c.Key, null), "Malformed"),
-        ["an address in NAT64"] = (
-            c => c.Pem = NodeCsrBuilder.Create("cp2", "64:ff9b::10.0.0.10", NodeRole.Worker, c.Key, null),
-            "Malformed"
-        ),
-        ["an address of services"] = (c => c.Pem = NodeCsrBuilder.Create("cp2", "10.97.3.4", NodeRole.Worker, c.Key, null), "AddressTaken"),
+        ["a mapped address"] = (c => Address(c, "::ffff:10.0.0.10"), "Malformed"),
+        ["an address in NAT64"] = (c => Address(c, "64:ff9b::10.0.0.10"), "Malformed"),
+        ["an address of services"] = (c => Address(c, "10.97.3.4"), "AddressTaken"),
         ["an address of the second family"] = (
             c =>
             {
                 c.Spec.Networking.PodSubnet = "10.244.0.0/16,fd00:1::/56";
-                c.Pem = NodeCsrBuilder.Create("cp2", "fd00::12", NodeRole.Worker, c.Key, null);
+                Address(c, "fd00::12");
             },
             "OtherAddressFamily"
         ),
-        ["an address of pods"] = (c => c.Pem = NodeCsrBuilder.Create("cp2", "10.244.3.4", NodeRole.Worker, c.Key, null), "AddressTaken"),
+        ["an address of pods"] = (c => Address(c, "10.244.3.4"), "AddressTaken"),
         ["the name of a worker that is not Ready"] = (
             c =>
             {
@@ -220,25 +146,17 @@ public sealed class JoinRequestPolicyTests
             },
             null
         ),
-        ["the key of one that was evicted"] = (c => c.Evicted.Add(Evicted("w7", "u7", c.KeyFingerprint)), "NodeEvicted"),
-        ["the name of one that was evicted, with a new key"] = (c => c.Evicted.Add(Evicted("cp2", "u7", "sha256:00")), null),
+        ["the key of one that was evicted"] = (c => c.Evict("w7", "u7", c.KeyFingerprint), "NodeEvicted"),
+        ["the name of one that was evicted, with a new key"] = (c => c.Evict("cp2", "u7", "sha256:00"), null),
         ["its own renewal"] = (
             c =>
             {
-                c.AskAsWorker("u2");
+                Renew(c, uid: "u2", JoinCase.Worker());
                 c.KubeNode = Ready;
-                c.ControlPlaneNode = JoinCase.Worker();
             },
             null
         ),
-        ["its own renewal, identity without uid"] = (
-            c =>
-            {
-                c.AskAsWorker(null);
-                c.ControlPlaneNode = JoinCase.Worker();
-            },
-            null
-        ),
+        ["its own renewal, identity without uid"] = (c => Renew(c, uid: null, JoinCase.Worker()), null),
         ["the renewal of one that was removed"] = (c => c.AskAsWorker("u2"), "NodeRemoved"),
         ["the renewal of one that was removed and made its Node again"] = (
             c =>
@@ -248,56 +166,32 @@ public sealed class JoinRequestPolicyTests
             },
             "NodeRemoved"
         ),
-        ["the renewal of an old disk whose name is used again"] = (
-            c =>
-            {
-                c.AskAsWorker("u1");
-                c.ControlPlaneNode = JoinCase.Worker();
-            },
-            "NodeRemoved"
-        ),
+        ["the renewal of an old disk whose name is used again"] = (c => Renew(c, uid: "u1", JoinCase.Worker()), "NodeRemoved"),
         ["the renewal of an old disk without uid whose name is used again"] = (
-            c =>
-            {
-                c.AskAsWorker(null);
-                c.ControlPlaneNode = JoinCase.Worker(key: "sha256:00");
-            },
+            c => Renew(c, uid: null, JoinCase.Worker(key: "sha256:00")),
             "NodeRemoved"
         ),
         ["the renewal of a worker whose name is a control-plane node's"] = (
-            c =>
-            {
-                c.AskAsWorker("u2");
-                c.ControlPlaneNode = new ControlPlaneNode { Metadata = new ObjectMeta { Uid = "u2" } };
-            },
+            c => Renew(c, uid: "u2", new ControlPlaneNode { Metadata = new ObjectMeta { Uid = "u2" } }),
             "NodeRemoved"
         ),
         ["the renewal of one that was evicted"] = (
             c =>
             {
-                c.AskAsWorker("u2");
-                c.ControlPlaneNode = JoinCase.Worker();
-                c.Evicted.Add(Evicted("cp2", "u2", null));
+                Renew(c, uid: "u2", JoinCase.Worker());
+                c.Evict("cp2", "u2");
             },
             "NodeEvicted"
         ),
         ["the renewal of one that was evicted, without uid"] = (
             c =>
             {
-                c.AskAsWorker(null);
-                c.ControlPlaneNode = JoinCase.Worker();
-                c.Evicted.Add(Evicted("cp2", "u1", null));
+                Renew(c, uid: null, JoinCase.Worker());
+                c.Evict("cp2", "u1");
             },
             "NodeEvicted"
         ),
-        ["a renewal at another address"] = (
-            c =>
-            {
-                c.AskAsWorker("u2");
-                c.ControlPlaneNode = JoinCase.Worker(ip: "10.0.0.13");
-            },
-            "AddressOfAnother"
-        ),
+        ["a renewal at another address"] = (c => Renew(c, uid: "u2", JoinCase.Worker(ip: "10.0.0.13")), "AddressOfAnother"),
         ["another worker's renewal"] = (
             c =>
             {
@@ -330,16 +224,6 @@ public sealed class JoinRequestPolicyTests
     [MemberData(nameof(WorkerCases))]
     public void Decide_Worker_ByTable(string name) => Check(NodeRole.Worker, WorkerTable[name]);
 
-    private static EvictedNode Evicted(string name, string uid, string? key) =>
-        new()
-        {
-            Name = name,
-            Uid = uid,
-            Role = NodeRoles.Worker,
-            EvictedAt = JoinCase.Now,
-            Key = key,
-        };
-
     private static void Check(NodeRole role, (Action<JoinCase> Spoil, string? Reason) row)
     {
         using var join = new JoinCase(role);
@@ -352,21 +236,22 @@ public sealed class JoinRequestPolicyTests
         Assert.DoesNotContain(join.Token.Value, decision.Message);
     }
 
+    /// <summary>Builds the request of the control-plane node cp2, with the given parts replaced.</summary>
     private static string Pem(
         JoinCase join,
-        string subject,
-        string[] names,
-        string[] addresses,
-        string[] uris,
+        string subject = "CN=cpctl:agent:cp2, O=cpctl:agents",
+        string[]? names = null,
+        string[]? addresses = null,
+        string[]? uris = null,
         string? mail = null,
         bool isAuthority = false
     )
     {
         var request = join.Key.Request(new X500DistinguishedName(subject));
         var san = new SubjectAlternativeNameBuilder();
-        Array.ForEach(names, san.AddDnsName);
-        Array.ForEach(addresses, address => san.AddIpAddress(IPAddress.Parse(address)));
-        Array.ForEach(uris, uri => san.AddUri(new Uri(uri)));
+        Array.ForEach(names ?? ["cp2"], san.AddDnsName);
+        Array.ForEach(addresses ?? ["10.0.0.12"], address => san.AddIpAddress(IPAddress.Parse(address)));
+        Array.ForEach(uris ?? [join.Sealing.PublicKey.Urn], uri => san.AddUri(new Uri(uri)));
         if (mail is not null)
             san.AddEmailAddress(mail);
 
@@ -386,6 +271,20 @@ public sealed class JoinRequestPolicyTests
     }
 
     private static void Name(JoinCase c, string name) => c.Pem = NodeCsrBuilder.Create(name, "10.0.0.12", NodeRole.Worker, c.Key, null);
+
+    private static void Address(JoinCase c, string ip) => c.Pem = NodeCsrBuilder.Create("cp2", ip, NodeRole.Worker, c.Key, null);
+
+    private static void AdmitEarlier(JoinCase join, string sealedTo)
+    {
+        join.ControlPlaneNode = new ControlPlaneNode();
+        join.SealedTo = sealedTo;
+    }
+
+    private static void Renew(JoinCase join, string? uid, ControlPlaneNode stored)
+    {
+        join.AskAsWorker(uid);
+        join.ControlPlaneNode = stored;
+    }
 
     private static void Adopt(JoinCase join, string node)
     {

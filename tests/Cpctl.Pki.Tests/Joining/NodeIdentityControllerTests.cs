@@ -1,7 +1,6 @@
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using System.Text.Json.Nodes;
-using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.KubeClient;
 using Cpctl.KubeClient.Runtime;
@@ -9,41 +8,36 @@ using Cpctl.NodeLocal;
 using Cpctl.Pki.Joining;
 using Cpctl.Pki.Leaves;
 using Cpctl.Pki.Signers;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Cpctl.Pki.Tests.Joining;
 
 [Trait("Category", "Unit")]
 public sealed class NodeIdentityControllerTests : IDisposable
 {
-    private readonly TestNode _node = new();
-    private readonly FakeKubernetes _api = new();
+    private readonly AdmittingCluster _cluster = new();
 
-    public void Dispose() => _node.Dispose();
+    private FakeKubernetes Api => _cluster.Api;
+
+    public void Dispose() => _cluster.Dispose();
 
     [Fact]
     public async Task Reconcile_ControlPlaneJoin_PreparesTheNodeAndSignsItsIdentity()
     {
         using var join = new JoinCase();
-        var key = await ArrangeAsync(join);
+        var key = await _cluster.ArrangeAsync(join);
 
-        await ReconcileAsync(key);
+        await _cluster.ReconcileAsync(key);
 
-        var request = await RequestAsync(key);
-        var chain = new X509Certificate2Collection();
-        chain.ImportFromPem(Encoding.ASCII.GetString(request.Status!.Certificate!));
-        Assert.True(LeafInspector.IsSignedBy(chain[0], _node.Signers.Cluster.Active.Certificate));
+        var chain = AuthorityBundle.Read(Encoding.ASCII.GetString(_cluster.StatusOf(key)!.Certificate!));
+        Assert.True(LeafInspector.IsSignedBy(chain[0], _cluster.Node.Signers.Cluster.Active.Certificate));
         Assert.Equal(LeafKeyUsage.Client, LeafKeyUsageConverter.Of(chain[0]));
         Assert.Empty(SubjectAltNameNormalizer.Of(chain[0]));
-        var opened = await new SignersSecretStore(_api).TryOpenAsync("cp2", join.Sealing, Token);
-        Assert.Equal(_node.Signers.ToJson(), opened!.ToJson());
-        var created = await _api.GetAsync(ResourceTypes.ControlPlaneNodes, null, "cp2", Token);
+        var opened = await new SignersSecretStore(Api).TryOpenAsync("cp2", join.Sealing, Token);
+        Assert.Equal(_cluster.Node.Signers.ToJson(), opened!.ToJson());
+        var created = await Api.GetAsync(ResourceTypes.ControlPlaneNodes, null, "cp2", Token);
         Assert.Null(created.Metadata.Labels);
         Assert.Equal((7L, NodeRoles.ControlPlane, "10.0.0.12"), (created.Spec.TargetRevision, created.Spec.Role, created.Spec.Ip));
-        Assert.Contains(_api.Applied, manifest =>
-            manifest["kind"]!.GetValue<string>() == "ClusterRoleBinding"
-            && manifest["metadata"]!["name"]!.GetValue<string>() == "cpctl:agent:cp2"
-        );
+        Assert.Contains(Api.Applied, IsAgentsBinding);
         Assert.NotNull(await TokenAsync(join));
     }
 
@@ -53,16 +47,16 @@ public sealed class NodeIdentityControllerTests : IDisposable
         using var join = new JoinCase();
         var worker = JoinCase.Worker(uid: null);
         worker.Spec.DesiredRole = NodeRoles.ControlPlane;
-        worker = await _api.CreateAsync(ResourceTypes.ControlPlaneNodes, worker, Token);
+        worker = await Api.CreateAsync(ResourceTypes.ControlPlaneNodes, worker, Token);
         join.AskAsWorker(worker.Metadata.Uid);
-        ArrangeCluster(_api, latestRevision: 7);
-        var key = ObjectKey.Of(await _api.CreateAsync(ResourceTypes.CertificateSigningRequests, join.Request, Token));
+        _cluster.PutControlPlane();
+        var key = await _cluster.SubmitAsync(join.Request);
 
-        await ReconcileAsync(key);
+        await _cluster.ReconcileAsync(key);
 
-        Assert.NotNull((await RequestAsync(key)).Status!.Certificate);
-        Assert.NotNull(await new SignersSecretStore(_api).TryOpenAsync("cp2", join.Sealing, Token));
-        var promoted = await _api.GetAsync(ResourceTypes.ControlPlaneNodes, null, "cp2", Token);
+        Assert.NotNull(_cluster.StatusOf(key)!.Certificate);
+        Assert.NotNull(await new SignersSecretStore(Api).TryOpenAsync("cp2", join.Sealing, Token));
+        var promoted = await Api.GetAsync(ResourceTypes.ControlPlaneNodes, null, "cp2", Token);
         Assert.Equal((worker.Metadata.Uid, NodeRoles.ControlPlane), (promoted.Metadata.Uid, promoted.Spec.Role));
     }
 
@@ -70,13 +64,13 @@ public sealed class NodeIdentityControllerTests : IDisposable
     public async Task Reconcile_OnceTheNodeIsHeardOf_DeletesTheToken()
     {
         using var join = new JoinCase();
-        var key = await ArrangeAsync(join);
-        await ReconcileAsync(key);
-        await ReconcileAsync(key);
+        var key = await _cluster.ArrangeAsync(join);
+        await _cluster.ReconcileAsync(key);
+        await _cluster.ReconcileAsync(key);
         Assert.NotNull(await TokenAsync(join));
 
         await HeartbeatAsync();
-        await ReconcileAsync(key);
+        await _cluster.ReconcileAsync(key);
 
         Assert.Null(await TokenAsync(join));
     }
@@ -89,13 +83,14 @@ public sealed class NodeIdentityControllerTests : IDisposable
         for (var write = 1; ; write++)
         {
             using var join = new JoinCase();
-            var api = new FakeKubernetes();
-            var key = await ArrangeAsync(join, api);
+            using var cluster = new AdmittingCluster();
+            var api = cluster.Api;
+            var key = await cluster.ArrangeAsync(join);
             api.FailAtWrite = api.Writes.Count + write;
             api.FailAfterEffect = afterEffect;
             try
             {
-                await ReconcileAsync(key, api);
+                await cluster.ReconcileAsync(key);
                 Assert.True(write > 5);
                 return;
             }
@@ -104,10 +99,10 @@ public sealed class NodeIdentityControllerTests : IDisposable
                 api.FailAtWrite = null;
             }
 
-            await ReconcileAsync(key, api);
-            await ReconcileAsync(key, api);
+            await cluster.ReconcileAsync(key);
+            await cluster.ReconcileAsync(key);
 
-            Assert.NotEmpty((await RequestAsync(key, api)).Status!.Certificate!);
+            Assert.NotEmpty(cluster.StatusOf(key)!.Certificate!);
             Assert.NotNull(await new SignersSecretStore(api).TryOpenAsync("cp2", join.Sealing, Token));
             Assert.Contains(api.Applied, manifest => manifest["kind"]!.GetValue<string>() == "ClusterRoleBinding");
         }
@@ -117,15 +112,14 @@ public sealed class NodeIdentityControllerTests : IDisposable
     public async Task Reconcile_SecondRequestWithAUsedToken_IsDenied()
     {
         using var join = new JoinCase();
-        await ReconcileAsync(await ArrangeAsync(join));
+        await _cluster.ReconcileAsync(await _cluster.ArrangeAsync(join));
         var other = PrivateKey.Create(KeyAlgorithm.EcdsaP256);
         join.Pem = NodeCsrBuilder.Create("cp3", "10.0.0.13", NodeRole.ControlPlane, other, join.Sealing.PublicKey);
-        var second = join.Request;
-        await _api.CreateAsync(ResourceTypes.CertificateSigningRequests, second, Token);
+        var second = await _cluster.SubmitAsync(join.Request);
 
-        await ReconcileAsync(ObjectKey.Of(second));
+        await _cluster.ReconcileAsync(second);
 
-        var denied = Assert.Single((await RequestAsync(ObjectKey.Of(second))).Status!.Conditions!);
+        var denied = Assert.Single(_cluster.StatusOf(second)!.Conditions!);
         Assert.Equal(("Denied", "TokenUsed"), (denied.Type, denied.Reason));
     }
 
@@ -133,12 +127,12 @@ public sealed class NodeIdentityControllerTests : IDisposable
     public async Task Reconcile_WithoutARevision_WaitsAndSignsNothing()
     {
         using var join = new JoinCase();
-        var key = await ArrangeAsync(join, latestRevision: null);
+        var key = await _cluster.ArrangeAsync(join, latestRevision: null);
 
-        var result = await ReconcileAsync(key);
+        var result = await _cluster.ReconcileAsync(key);
 
         Assert.NotNull(result.RequeueAfter);
-        Assert.Null((await RequestAsync(key)).Status?.Certificate);
+        Assert.Null(_cluster.StatusOf(key)?.Certificate);
     }
 
     [Fact]
@@ -146,45 +140,41 @@ public sealed class NodeIdentityControllerTests : IDisposable
     {
         using var first = new JoinCase();
         using var second = new JoinCase();
-        var request = second.Request;
-        var (winner, loser) = (await ArrangeAsync(first, latestRevision: null), ObjectKey.Of(request));
-        await _api.CreateAsync(ResourceTypes.Secrets, second.TokenSecret!, Token);
-        await _api.CreateAsync(ResourceTypes.CertificateSigningRequests, request, Token);
+        var winner = await _cluster.ArrangeAsync(first, latestRevision: null);
+        await Api.CreateAsync(ResourceTypes.Secrets, second.TokenSecret!, Token);
+        var loser = await _cluster.SubmitAsync(second.Request);
         foreach (var key in new[] { winner, loser })
-            await ReconcileAsync(key);
+            await _cluster.ReconcileAsync(key);
         var revision = new JsonObject { ["status"] = new JsonObject { ["latestRevision"] = 7 } };
-        await _api.MergePatchStatusAsync(ResourceTypes.ControlPlanes, null, "cluster", revision, Token);
+        await Api.MergePatchStatusAsync(ResourceTypes.ControlPlanes, null, "cluster", revision, Token);
 
         foreach (var key in new[] { winner, loser, winner })
-            await ReconcileAsync(key);
+            await _cluster.ReconcileAsync(key);
 
-        Assert.NotEmpty((await RequestAsync(winner)).Status!.Certificate!);
-        var refused = (await RequestAsync(loser)).Status!;
+        Assert.NotEmpty(_cluster.StatusOf(winner)!.Certificate!);
+        var refused = _cluster.StatusOf(loser)!;
         Assert.Null(refused.Certificate);
         Assert.Contains(refused.Conditions!, condition => condition is { Type: "Failed", Reason: "NameTaken" });
-        Assert.NotNull(await new SignersSecretStore(_api).TryOpenAsync("cp2", first.Sealing, Token));
+        Assert.NotNull(await new SignersSecretStore(Api).TryOpenAsync("cp2", first.Sealing, Token));
     }
 
     [Fact]
     public async Task Reconcile_WorkerJoin_GetsAnIdentityAndAnObjectToReportInButNoSigners()
     {
         using var join = new JoinCase(NodeRole.Worker);
-        var key = await ArrangeAsync(join);
+        var key = await _cluster.ArrangeAsync(join);
 
-        await ReconcileAsync(key);
+        await _cluster.ReconcileAsync(key);
 
-        Assert.NotEmpty((await RequestAsync(key)).Status!.Certificate!);
-        Assert.Null(await new SignersSecretStore(_api).RecipientAsync("cp2", Token));
-        var created = await _api.GetAsync(ResourceTypes.ControlPlaneNodes, null, "cp2", Token);
+        Assert.NotEmpty(_cluster.StatusOf(key)!.Certificate!);
+        Assert.Null(await new SignersSecretStore(Api).RecipientAsync("cp2", Token));
+        var created = await Api.GetAsync(ResourceTypes.ControlPlaneNodes, null, "cp2", Token);
         Assert.Equal((0L, NodeRoles.Worker, "10.0.0.12"), (created.Spec.TargetRevision, created.Spec.Role, created.Spec.Ip));
-        Assert.Contains(_api.Applied, manifest =>
-            manifest["kind"]!.GetValue<string>() == "ClusterRoleBinding"
-            && manifest["metadata"]!["name"]!.GetValue<string>() == "cpctl:agent:cp2"
-        );
+        Assert.Contains(Api.Applied, IsAgentsBinding);
         Assert.NotNull(await TokenAsync(join));
         Assert.Equal(join.KeyFingerprint, created.Metadata.Annotations!["cpctl.dev/identity"]);
         Assert.Equal(["cpctl.dev/worker"], created.Metadata.Labels!.Keys);
-        using var identity = X509Certificate2.CreateFromPem(Encoding.ASCII.GetString((await RequestAsync(key)).Status!.Certificate!));
+        using var identity = X509Certificate2.CreateFromPem(Encoding.ASCII.GetString(_cluster.StatusOf(key)!.Certificate!));
         Assert.Equal($"O=cpctl:workers, O=cpctl:node:{created.Metadata.Uid}, CN=cpctl:agent:cp2", identity.Subject);
     }
 
@@ -193,20 +183,20 @@ public sealed class NodeIdentityControllerTests : IDisposable
     {
         using var join = new JoinCase(NodeRole.Worker);
         join.AskAsWorker("u2");
-        ArrangeCluster(_api, 7);
+        _cluster.PutControlPlane();
         var request = join.Request;
         request.Status = new CertificateSigningRequestStatus
         {
             Conditions = [new CertificateSigningRequestCondition { Type = "Approved", Status = ConditionStatus.True }],
         };
-        _api.Put(ResourceTypes.CertificateSigningRequests, request);
+        Api.Put(ResourceTypes.CertificateSigningRequests, request);
 
-        await ReconcileAsync(ObjectKey.Of(request));
+        await _cluster.ReconcileAsync(ObjectKey.Of(request));
 
-        var answered = (await RequestAsync(ObjectKey.Of(request))).Status!;
+        var answered = _cluster.StatusOf(ObjectKey.Of(request))!;
         Assert.Contains(answered.Conditions!, condition => condition is { Type: "Failed", Reason: "NodeRemoved" });
         Assert.Null(answered.Certificate);
-        Assert.Null(await _api.TryGetAsync(ResourceTypes.ControlPlaneNodes, null, "cp2", Token));
+        Assert.Null(await Api.TryGetAsync(ResourceTypes.ControlPlaneNodes, null, "cp2", Token));
     }
 
     [Theory]
@@ -223,92 +213,26 @@ public sealed class NodeIdentityControllerTests : IDisposable
             Signer = WellKnownNames.KubeletSigner,
         };
         var identity = new NodeIdentity("cp2", own ? "10.0.0.12" : "10.0.0.11", NodeRole.Worker, Guid.Empty, "");
-        var leaf = LeafCatalog.ForWorker(identity, _node.Paths).Single(leaf => leaf.Name == name);
+        var leaf = LeafCatalog.ForWorker(identity, _cluster.Node.Paths).Single(leaf => leaf.Name == name);
         join.Pem = NodeCsrBuilder.ForLeaf(leaf, join.Key);
         join.Usages = NodeCsrBuilder.Usages(leaf.Use);
-        var key = await ArrangeAsync(join);
-        await _api.TryCreateAsync(ResourceTypes.Nodes, new KubeNode { Metadata = new ObjectMeta { Name = "cp2" } }, Token);
+        var key = await _cluster.ArrangeAsync(join);
+        await Api.TryCreateAsync(ResourceTypes.Nodes, new KubeNode { Metadata = new ObjectMeta { Name = "cp2" } }, Token);
         if (known)
-            _api.Put(ResourceTypes.ControlPlaneNodes, JoinCase.Worker());
+            Api.Put(ResourceTypes.ControlPlaneNodes, JoinCase.Worker());
 
-        await ReconcileAsync(key);
+        await _cluster.ReconcileAsync(key);
 
-        Assert.Equal(own && known, (await RequestAsync(key)).Status!.Certificate is { Length: > 0 });
-    }
-
-    [Fact]
-    public async Task RequestIdentity_AgainstTheController_InstallsAPairTheAgentCanUse()
-    {
-        ArrangeCluster(_api, 7);
-        var token = await new BootstrapTokenStore(_api, _node.Time) { Pool = "gpu" }.CreateAsync(NodeRole.Worker, null, null, Token);
-        RequestAs($"system:bootstrap:{token.Id}", WellKnownNames.WorkerBootstrappers);
-        _api.Created = key => ReconcileAsync(key);
-        var join = new NodeJoinClient(_api, _node.Paths, _node.Time);
-
-        var outcome = await join.RequestIdentityAsync(
-            "w1",
-            "10.0.0.21",
-            NodeRole.Worker,
-            _node.Signers.Cluster.Active.Certificate,
-            null,
-            Token
-        );
-
-        Assert.True(join.HasIdentity("w1", "10.0.0.21", NodeRole.Worker, _node.Signers.Cluster.Active.Certificate));
-        Assert.Equal(new DateTimeOffset(_node.Signers.Cluster.Active.Certificate.NotAfter).ToUniversalTime(), outcome.NotAfter);
-        Assert.Empty(Directory.EnumerateFiles(_node.Paths.PkiDirectory, "*pending*"));
-
-        var identity = new NodeIdentity("w1", "10.0.0.21", NodeRole.Worker, Guid.Empty, "lb.example:6443");
-        var node = await _api.GetAsync(ResourceTypes.ControlPlaneNodes, null, "w1", Token);
-        Assert.Equal("gpu", node.Spec.Pool);
-        RequestAs("cpctl:agent:w1", LeafCatalog.WorkersGroup, $"cpctl:node:{node.Metadata.Uid}");
-        var worker = new WorkerCertificateRenewer(_api, _node.Paths, _node.Time);
-        X509Certificate2Collection trusted = [_node.Signers.Cluster.Active.Certificate];
-        var leaves = await worker.EnsureAllAsync(identity, trusted, KeyAlgorithm.EcdsaP256, null, Token);
-        Assert.Equal([LeafDefect.None, LeafDefect.Missing, LeafDefect.Missing], leaves.Select(leaf => leaf.Found));
-
-        _node.Time.Advance(_node.Settings.LeafValidity * 0.9);
-        leaves = await worker.EnsureAllAsync(identity, trusted, KeyAlgorithm.EcdsaP256, null, Token);
-        Assert.Equal([LeafDefect.None, LeafDefect.DueForRenewal, LeafDefect.DueForRenewal], leaves.Select(leaf => leaf.Found));
-        Assert.All(await worker.EnsureAllAsync(identity, trusted, KeyAlgorithm.EcdsaP256, null, Token), leaf => Assert.False(leaf.Changed));
-
-        // Off until they have expired: its own identity is what it asks for new ones with.
-        _node.Time.Advance(_node.Settings.LeafValidity * 2);
-        leaves = await worker.EnsureAllAsync(identity, trusted, KeyAlgorithm.EcdsaP256, null, Token);
-        Assert.Equal([LeafDefect.None, LeafDefect.Expired, LeafDefect.Expired], leaves.Select(leaf => leaf.Found));
-        Assert.All(await worker.EnsureAllAsync(identity, trusted, KeyAlgorithm.EcdsaP256, null, Token), leaf => Assert.False(leaf.Changed));
-    }
-
-    [Fact]
-    public async Task RequestIdentity_Denied_SaysWhyAndWhatToDo()
-    {
-        ArrangeCluster(_api, 7);
-        RequestAs("system:bootstrap:abcdef", WellKnownNames.WorkerBootstrappers);
-        _api.Created = key => ReconcileAsync(key);
-
-        var error = await Assert.ThrowsAsync<CpctlException>(() =>
-            new NodeJoinClient(_api, _node.Paths, _node.Time).RequestIdentityAsync(
-                "w1",
-                "10.0.0.21",
-                NodeRole.Worker,
-                _node.Signers.Cluster.Active.Certificate,
-                null,
-                Token
-            )
-        );
-
-        Assert.Equal(ExitCode.Refused, error.Code);
-        Assert.Contains("abcdef no longer exists", error.Why);
-        Assert.Contains("cpctl token create", error.Remedy);
+        Assert.Equal(own && known, _cluster.StatusOf(key)!.Certificate is { Length: > 0 });
     }
 
     [Fact]
     public async Task Reconcile_TokenWithACount_AdmitsThatManyWorkersAndTheirRetries()
     {
-        ArrangeCluster(_api, 7);
-        var tokens = new BootstrapTokenStore(_api, _node.Time) { Count = 2 };
+        _cluster.PutControlPlane();
+        var tokens = new BootstrapTokenStore(Api, _cluster.Node.Time) { Count = 2 };
         var (token, key) = (await tokens.CreateAsync(NodeRole.Worker, null, null, Token), NewKey());
-        using var controller = Controller(_api);
+        using var controller = _cluster.Controller();
 
         Assert.Null(await AskAsync(controller, token, "w1", "10.0.0.21", key));
         Assert.Equal("NameTaken", await AskAsync(controller, token, "w1", "10.0.0.22", NewKey()));
@@ -328,126 +252,63 @@ public sealed class NodeIdentityControllerTests : IDisposable
         {
             using var join = new JoinCase(NodeRole.Worker);
             join.TokenSecret = BootstrapTokenSecret.Create(join.Token, NodeRole.Worker, JoinCase.Now.AddHours(1), null, count: 1);
-            var api = new FakeKubernetes();
-            var key = await ArrangeAsync(join, api);
+            using var cluster = new AdmittingCluster();
+            var api = cluster.Api;
+            var key = await cluster.ArrangeAsync(join);
             (api.FailAtWrite, api.FailAfterEffect) = (api.Writes.Count + write, afterEffect);
-            await Assert.ThrowsAsync<KubernetesTransportException>(() => ReconcileAsync(key, api));
+            await Assert.ThrowsAsync<KubernetesTransportException>(() => cluster.ReconcileAsync(key));
 
-            await ReconcileAsync(key, api);
+            await cluster.ReconcileAsync(key);
 
-            Assert.NotEmpty((await RequestAsync(key, api)).Status!.Certificate!);
-            Assert.Equal(1, Assert.Single(await new BootstrapTokenStore(api, _node.Time).ListAsync(Token)).Admitted);
+            Assert.NotEmpty(cluster.StatusOf(key)!.Certificate!);
+            Assert.Equal(1, Assert.Single(await new BootstrapTokenStore(api, cluster.Node.Time).ListAsync(Token)).Admitted);
         }
     }
 
     [Fact]
     public async Task Reconcile_WhileTheCachesLearnNothing_KnowsWhichAddressesAreTaken()
     {
-        ArrangeCluster(_api, 7);
-        var token = await new BootstrapTokenStore(_api, _node.Time).CreateAsync(NodeRole.Worker, null, null, Token);
-        using var controller = Controller(_api);
+        _cluster.PutControlPlane();
+        var token = await new BootstrapTokenStore(Api, _cluster.Node.Time).CreateAsync(NodeRole.Worker, null, null, Token);
+        using var controller = _cluster.Controller();
 
         Assert.Equal("AddressTaken", await AskAsync(controller, token, "w1", "10.0.0.11", NewKey()));
         Assert.Equal("NameReserved", await AskAsync(controller, token, "cp1", "10.0.0.21", NewKey()));
         Assert.Null(await AskAsync(controller, token, "w1", "10.0.0.21", NewKey()));
         Assert.Equal("AddressTaken", await AskAsync(controller, token, "w2", "10.0.0.21", NewKey()));
-        await _api.DeleteAsync(ResourceTypes.ControlPlaneNodes, null, "w1", Token);
+        await Api.DeleteAsync(ResourceTypes.ControlPlaneNodes, null, "w1", Token);
         Assert.Null(await AskAsync(controller, token, "w2", "10.0.0.21", NewKey()));
     }
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
-
-    /// <summary>Makes the fake API record this user and these groups in new certificate requests, as a real one does.</summary>
-    private void RequestAs(string user, params string[] groups) =>
-        _api.OnCreate = created =>
-        {
-            if ((string?)created["kind"] != "CertificateSigningRequest")
-                return;
-            created["spec"]!["username"] = user;
-            created["spec"]!["groups"] = new JsonArray([.. groups.Select(group => JsonValue.Create(group))]);
-        };
-
-    private async Task<ObjectKey> ArrangeAsync(JoinCase join, FakeKubernetes? api = null, long? latestRevision = 7)
-    {
-        api ??= _api;
-        ArrangeCluster(api, latestRevision);
-        await api.CreateAsync(ResourceTypes.Secrets, join.TokenSecret!, Token);
-        var request = join.Request;
-        await api.CreateAsync(ResourceTypes.CertificateSigningRequests, request, Token);
-        return ObjectKey.Of(request);
-    }
-
-    private static void ArrangeCluster(FakeKubernetes api, long? latestRevision)
-    {
-        var spec = new ControlPlaneSpec { Version = "v1.30.0", ControlPlaneEndpoint = "lb.example:6443" };
-        api.Put(
-            ResourceTypes.ControlPlanes,
-            new ControlPlane
-            {
-                Metadata = new ObjectMeta { Name = "cluster" },
-                Spec = spec,
-                Status = new ControlPlaneStatus { LatestRevision = latestRevision },
-            }
-        );
-        api.Put(
-            ResourceTypes.ControlPlaneNodes,
-            new ControlPlaneNode
-            {
-                Status = new() { LastGoodRevision = latestRevision },
-                Metadata = new ObjectMeta { Name = "cp1" },
-                Spec = new ControlPlaneNodeSpec { Ip = "10.0.0.11" },
-            }
-        );
-    }
-
-    private NodeIdentityController Controller(IKubernetesClient api) =>
-        new(
-            api.For(NodeIdentityController.Declaration),
-            Unstarted(api, ResourceTypes.ControlPlaneNodes),
-            Unstarted(api, ResourceTypes.Nodes),
-            () => _node.Signers,
-            "10.0.0.11:6443",
-            _node.Time,
-            NullLogger.Instance
-        );
-
-    /// <summary>A cache that learns nothing, as one whose watch is broken.</summary>
-    private Informer<T> Unstarted<T>(IKubernetesClient api, ResourceType<T> type)
-        where T : class, IKubeObject => new(api, type, new InformerOptions(), _node.Time, NullLogger.Instance);
 
     /// <summary>Lets a worker ask for its identity with a token.</summary>
     /// <returns>The reason of the refusal; null if the worker is admitted.</returns>
     private async Task<string?> AskAsync(NodeIdentityController controller, BootstrapToken token, string name, string ip, PrivateKey key)
     {
         var pem = NodeCsrBuilder.Create(name, ip, NodeRole.Worker, key, null);
-        var request = NodeCsrBuilder.ToObject($"join-{_api.Writes.Count}", name, WellKnownNames.NodeSigner, LeafKeyUsage.Client, pem);
-        RequestAs($"system:bootstrap:{token.Id}", WellKnownNames.WorkerBootstrappers);
-        await _api.CreateAsync(ResourceTypes.CertificateSigningRequests, request, Token);
+        var request = NodeCsrBuilder.ToObject($"join-{Api.Writes.Count}", name, WellKnownNames.NodeSigner, LeafKeyUsage.Client, pem);
+        _cluster.RequestAs($"system:bootstrap:{token.Id}", WellKnownNames.WorkerBootstrappers);
+        await _cluster.SubmitAsync(request);
         await controller.ReconcileAsync(ObjectKey.Of(request), Token);
-        var status = (await RequestAsync(ObjectKey.Of(request))).Status!;
+        var status = _cluster.StatusOf(ObjectKey.Of(request))!;
         return status.Certificate is null ? status.Conditions![^1].Reason : null;
     }
 
     private static PrivateKey NewKey() => PrivateKey.Create(KeyAlgorithm.EcdsaP256);
 
-    private async Task<ReconcileResult> ReconcileAsync(ObjectKey key, FakeKubernetes? api = null)
-    {
-        using var controller = Controller(api ?? _api);
-        return await controller.ReconcileAsync(key, Token);
-    }
-
-    private Task<CertificateSigningRequest> RequestAsync(ObjectKey key, FakeKubernetes? api = null) =>
-        (api ?? _api).GetAsync(ResourceTypes.CertificateSigningRequests, null, key.Name, Token);
-
     private Task<Secret?> TokenAsync(JoinCase join) =>
-        _api.TryGetAsync(ResourceTypes.Secrets, WellKnownNames.TokenNamespace, BootstrapTokenSecret.Name(join.Token.Id), Token);
+        Api.TryGetAsync(ResourceTypes.Secrets, WellKnownNames.TokenNamespace, BootstrapTokenSecret.Name(join.Token.Id), Token);
 
     private Task<ControlPlaneNode> HeartbeatAsync() =>
-        _api.MergePatchStatusAsync(
+        Api.MergePatchStatusAsync(
             ResourceTypes.ControlPlaneNodes,
             null,
             "cp2",
             new JsonObject { ["status"] = new JsonObject { ["lastHeartbeat"] = "2030-01-02T03:04:10Z" } },
             Token
         );
+
+    private static bool IsAgentsBinding(JsonObject manifest) =>
+        (string?)manifest["kind"] == "ClusterRoleBinding" && (string?)manifest["metadata"]!["name"] == "cpctl:agent:cp2";
 }

@@ -90,15 +90,7 @@ public sealed class PinnedCaFetcherTests
         var port = ((IPEndPoint)socket.LocalEndpoint).Port;
         socket.Stop();
 
-        var error = await Assert.ThrowsAsync<CpctlException>(() =>
-            PinnedCaFetcher.FetchAuthorityAsync(
-                "127.0.0.1",
-                port,
-                _signers.Cluster.Active.Pin,
-                TimeSpan.FromSeconds(10),
-                TestContext.Current.CancellationToken
-            )
-        );
+        var error = await Assert.ThrowsAsync<CpctlException>(() => FetchAsync(port, _signers.Cluster.Active.Pin, TimeSpan.FromSeconds(10)));
 
         Assert.Equal(ExitCode.Unreachable, error.Code);
     }
@@ -110,13 +102,7 @@ public sealed class PinnedCaFetcherTests
         socket.Start();
 
         var error = await Assert.ThrowsAsync<CpctlException>(() =>
-            PinnedCaFetcher.FetchAuthorityAsync(
-                "127.0.0.1",
-                ((IPEndPoint)socket.LocalEndpoint).Port,
-                _signers.Cluster.Active.Pin,
-                TimeSpan.FromMilliseconds(200),
-                TestContext.Current.CancellationToken
-            )
+            FetchAsync(((IPEndPoint)socket.LocalEndpoint).Port, _signers.Cluster.Active.Pin, TimeSpan.FromMilliseconds(200))
         );
 
         Assert.Equal(ExitCode.Unreachable, error.Code);
@@ -141,5 +127,8 @@ public sealed class PinnedCaFetcherTests
     }
 
     private static Task<X509Certificate2> FetchAsync(TlsServer server, AuthorityPin pin) =>
-        PinnedCaFetcher.FetchAuthorityAsync("127.0.0.1", server.Port, pin, TimeSpan.FromSeconds(20), TestContext.Current.CancellationToken);
+        FetchAsync(server.Port, pin, TimeSpan.FromSeconds(20));
+
+    private static Task<X509Certificate2> FetchAsync(int port, AuthorityPin pin, TimeSpan timeout) =>
+        PinnedCaFetcher.FetchAuthorityAsync("127.0.0.1", port, pin, timeout, TestContext.Current.CancellationToken);
 }

@@ -18,19 +18,7 @@ public sealed class PromotionRuleTests
         ["requested by another worker"] = (c => c.Username = "cpctl:agent:w9", "NotEntitled"),
         ["an earlier worker of that name"] = (c => c.AskAsWorker("u1"), "NodeRemoved"),
         ["another address"] = (c => Spec(c).Ip = "10.0.0.13", "AddressOfAnother"),
-        ["evicted"] = (
-            c =>
-                c.Evicted.Add(
-                    new EvictedNode
-                    {
-                        Name = "cp2",
-                        Uid = "u2",
-                        Role = NodeRoles.Worker,
-                        EvictedAt = JoinCase.Now,
-                    }
-                ),
-            "NodeEvicted"
-        ),
+        ["evicted"] = (c => c.Evict("cp2", "u2"), "NodeEvicted"),
         ["repeated with the same key"] = (c => Admit(c, c.KeyFingerprint, NodeRoles.ControlPlane), null),
         ["repeated with another key"] = (c => Admit(c, "sha256:00", NodeRoles.ControlPlane), "NameTaken"),
         ["repeated after the promotion has ended"] = (c => Admit(c, c.KeyFingerprint, null), "NotEntitled"),

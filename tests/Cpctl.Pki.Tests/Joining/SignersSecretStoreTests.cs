@@ -61,7 +61,7 @@ public sealed class SignersSecretStoreTests : IDisposable
     public async Task Put_AnotherGenerationIsPublished_WritesNothing()
     {
         await _sut.PutAsync(_node.Signers, "cp1", _first.PublicKey, Token);
-        await _sut.ReplaceAsync((await _sut.GetAsync(Token))!, _node.Signers, Next(), [], Token);
+        await ReplaceWithNextAsync();
 
         Assert.False(await _sut.PutAsync(_node.Signers, "cp2", _second.PublicKey, Token));
 
@@ -87,7 +87,7 @@ public sealed class SignersSecretStoreTests : IDisposable
         await PutBothAsync();
         using var intruder = await PatchInAsync(name);
 
-        Assert.True(await _sut.ReplaceAsync((await _sut.GetAsync(Token))!, _node.Signers, Next(), [], Token));
+        Assert.True(await ReplaceWithNextAsync());
 
         Assert.Equal(1, (await _sut.TryOpenAsync("cp1", _first, Token))!.Generation);
         Assert.DoesNotContain((await _sut.GetAsync(Token))!.Data!.Values, box =>
@@ -168,9 +168,7 @@ public sealed class SignersSecretStoreTests : IDisposable
 
         // All three steps later the signers from before are worth nothing: neither are they taken, nor do they take anything.
         await Assert.ThrowsAsync<CryptographicException>(() => _sut.TryOpenAsync("cp2", _second, _node.Signers, Token));
-        await Assert.ThrowsAsync<CpctlException>(async () =>
-            await _sut.ReplaceAsync((await _sut.GetAsync(Token))!, _node.Signers, Next(), [], Token)
-        );
+        await Assert.ThrowsAsync<CpctlException>(() => ReplaceWithNextAsync());
     }
 
     [Fact]
@@ -181,7 +179,7 @@ public sealed class SignersSecretStoreTests : IDisposable
         await _sut.RemoveAsync("cp2", _node.Signers, Token);
         await PatchAsync("cp2", box);
 
-        await _sut.ReplaceAsync((await _sut.GetAsync(Token))!, _node.Signers, Next(), [], Token);
+        await ReplaceWithNextAsync();
 
         Assert.Equal(["cp1"], (await _sut.GetAsync(Token))!.Data!.Keys);
     }
@@ -199,7 +197,7 @@ public sealed class SignersSecretStoreTests : IDisposable
             Sealing = _second.PublicKey.Fingerprint,
         };
 
-        await _sut.ReplaceAsync((await _sut.GetAsync(Token))!, _node.Signers, Next(), [evicted], Token);
+        await ReplaceWithNextAsync(evicted);
 
         Assert.Equal(["cp1"], (await _sut.GetAsync(Token))!.Data!.Keys);
     }
@@ -246,25 +244,21 @@ public sealed class SignersSecretStoreTests : IDisposable
     }
 
     private Task<Secret> PatchAsync(string name, byte[] box) =>
-        _api.MergePatchAsync(
-            ResourceTypes.Secrets,
-            WellKnownNames.SystemNamespace,
-            WellKnownNames.SignersSecret,
-            new JsonObject { ["data"] = new JsonObject { [name] = Convert.ToBase64String(box) } },
-            Token
-        );
+        PatchAsync(new JsonObject { ["data"] = new JsonObject { [name] = Convert.ToBase64String(box) } });
 
     private Task<Secret> AnnotateAsync(string? value) =>
-        _api.MergePatchAsync(
-            ResourceTypes.Secrets,
-            WellKnownNames.SystemNamespace,
-            WellKnownNames.SignersSecret,
+        PatchAsync(
             new JsonObject
             {
                 ["metadata"] = new JsonObject { ["annotations"] = new JsonObject { [WellKnownNames.SignedBoxesAnnotation] = value } },
-            },
-            Token
+            }
         );
+
+    private Task<Secret> PatchAsync(JsonObject patch) =>
+        _api.MergePatchAsync(ResourceTypes.Secrets, WellKnownNames.SystemNamespace, WellKnownNames.SignersSecret, patch, Token);
+
+    private async Task<bool> ReplaceWithNextAsync(params EvictedNode[] evicted) =>
+        await _sut.ReplaceAsync((await _sut.GetAsync(Token))!, _node.Signers, Next(), evicted, Token);
 
     private async Task PutBothAsync()
     {

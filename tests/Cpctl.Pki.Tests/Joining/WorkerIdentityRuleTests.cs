@@ -18,15 +18,7 @@ public sealed class WorkerIdentityRuleTests
     {
         using var join = new JoinCase(NodeRole.Worker) { ControlPlaneNode = JoinCase.Worker("u3") };
         join.ControlPlaneNode.Metadata.Annotations = new Dictionary<string, string> { [WellKnownNames.FormerUidsAnnotation] = "u1,u2" };
-        join.Evicted.Add(
-            new()
-            {
-                Name = "cp2",
-                Uid = evicted,
-                Role = NodeRoles.Worker,
-                EvictedAt = JoinCase.Now,
-            }
-        );
+        join.Evict("cp2", evicted);
         join.AskAsWorker(certified);
 
         Assert.Equal(reason, WorkerIdentityRule.Problem(join.Facts, "cp2")?.Reason);

@@ -40,19 +40,9 @@ public sealed class CertificateSummaryTests : IDisposable
     public void EnsureAll_Reports_TheAuthoritiesOfEveryLineByRole()
     {
         var next = CaKeyPair.Create(CaKind.Etcd, _node.Settings.KeyAlgorithm, _node.Settings.AuthorityValidity, _node.Time);
-        _node.Signers = new SignerSet
-        {
-            ClusterId = _node.Signers.ClusterId,
-            Cluster = new CaKeyRing
-            {
-                Active = _node.Signers.Cluster.Active,
-                Retired = [_node.Signers.Cluster.Active, _node.Signers.Cluster.Active],
-            },
-            Etcd = new CaKeyRing { Active = _node.Signers.Etcd.Active, Next = next },
-            FrontProxy = _node.Signers.FrontProxy,
-            ServiceAccounts = _node.Signers.ServiceAccounts,
-            Encryption = _node.Signers.Encryption,
-        };
+        var active = _node.Signers.Cluster.Active;
+        _node.Signers = _node.Signers.With(CaKind.Cluster, new CaKeyRing { Active = active, Retired = [active, active] });
+        _node.Signers = _node.Signers.With(CaKind.Etcd, new CaKeyRing { Active = _node.Signers.Etcd.Active, Next = next });
 
         Assert.Equal(
             ["ca", "ca (retired)", "ca (retired 2)", "etcd/ca", "etcd/ca (next)", "front-proxy-ca"],

@@ -32,8 +32,7 @@ public sealed class IntermediateLeafTests : IDisposable
         Assert.Equal([_node.Signers.Etcd.Active.Fingerprint], Bundle("etcd/ca"));
         Assert.Equal([_node.Signers.FrontProxy.Active.Fingerprint], Bundle("front-proxy-ca"));
 
-        IReadOnlyList<string> Bundle(string name) =>
-            AuthorityBundle.Fingerprints(File.ReadAllText(Path.Combine(_node.Paths.PkiDirectory, $"{name}.crt")));
+        IReadOnlyList<string> Bundle(string name) => AuthorityBundle.Fingerprints(File.ReadAllText(_node.PkiFile($"{name}.crt")));
     }
 
     [Fact]
@@ -57,14 +56,10 @@ public sealed class IntermediateLeafTests : IDisposable
         _node.Ensure();
         var root = Path.Combine(_node.Paths.Root, "root.crt");
         await File.WriteAllTextAsync(root, _root.Pem, TestContext.Current.CancellationToken);
-        var (leaf, anchor) = (
-            Path.Combine(_node.Paths.PkiDirectory, $"{name}.crt"),
-            Path.Combine(_node.Paths.PkiDirectory, $"{bundle}.crt")
-        );
-        var moment = _node.Time.GetUtcNow().ToUnixTimeSeconds().ToString();
+        var (leaf, anchor) = (_node.PkiFile($"{name}.crt"), _node.PkiFile($"{bundle}.crt"));
 
-        await OpenSsl.RunAsync("verify", "-x509_strict", "-attime", moment, "-purpose", purpose, "-CAfile", root, "-untrusted", leaf, leaf);
-        await OpenSsl.RunAsync("verify", "-x509_strict", "-partial_chain", "-attime", moment, "-purpose", purpose, "-CAfile", anchor, leaf);
+        await OpenSsl.VerifyAsync(_node.Time, purpose, "-CAfile", root, "-untrusted", leaf, leaf);
+        await OpenSsl.VerifyAsync(_node.Time, purpose, "-partial_chain", "-CAfile", anchor, leaf);
         Assert.Equal(3, AuthorityBundle.Read(await File.ReadAllTextAsync(leaf, TestContext.Current.CancellationToken)).Count);
     }
 
@@ -89,7 +84,7 @@ public sealed class IntermediateLeafTests : IDisposable
     public void Inspect_Leaf_BelongsToTheIntermediateAndToTheRoot()
     {
         _node.Ensure();
-        var leaf = Path.Combine(_node.Paths.PkiDirectory, "apiserver.crt");
+        var leaf = _node.PkiFile("apiserver.crt");
 
         Assert.Empty(Defects(_node.Signers.Cluster.Active.Certificate));
         Assert.Empty(Defects(_root.Certificate));

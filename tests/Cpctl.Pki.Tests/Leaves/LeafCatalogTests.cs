@@ -25,7 +25,6 @@ public sealed class LeafCatalogTests
             }
         );
         node.Ensure();
-        var moment = node.Time.GetUtcNow().ToUnixTimeSeconds().ToString();
 
         foreach (
             var leaf in LeafCatalog
@@ -33,8 +32,7 @@ public sealed class LeafCatalogTests
                 .Where(leaf => leaf.Kubeconfig is null)
         )
         {
-            var authority = Path.Combine(
-                node.Paths.PkiDirectory,
+            var authority = node.PkiFile(
                 leaf.Issuer switch
                 {
                     CaKind.Etcd => "etcd/ca.crt",
@@ -45,23 +43,11 @@ public sealed class LeafCatalogTests
             foreach (var (use, purpose) in new[] { (LeafKeyUsage.Client, "sslclient"), (LeafKeyUsage.Server, "sslserver") })
             {
                 if (leaf.Use.HasFlag(use))
-                {
-                    await OpenSsl.RunAsync(
-                        "verify",
-                        "-x509_strict",
-                        "-attime",
-                        moment,
-                        "-purpose",
-                        purpose,
-                        "-CAfile",
-                        authority,
-                        leaf.CertificatePath
-                    );
-                }
+                    await OpenSsl.VerifyAsync(node.Time, purpose, "-CAfile", authority, leaf.CertificatePath);
             }
         }
 
-        var text = await OpenSsl.RunAsync("x509", "-noout", "-text", "-in", Path.Combine(node.Paths.PkiDirectory, "apiserver.crt"));
+        var text = await OpenSsl.RunAsync("x509", "-noout", "-text", "-in", node.PkiFile("apiserver.crt"));
         foreach (
             var name in new[]
             {
@@ -186,7 +172,7 @@ public sealed class LeafCatalogTests
         node.Ensure();
 
         var chain = new X509Certificate2Collection();
-        chain.ImportFromPemFile(Path.Combine(node.Paths.PkiDirectory, "apiserver.crt"));
+        chain.ImportFromPemFile(node.PkiFile("apiserver.crt"));
 
         Assert.Equal(2, chain.Count);
         Assert.Equal(node.Signers.Cluster.Active.Pin, AuthorityPin.Of(chain[1]));

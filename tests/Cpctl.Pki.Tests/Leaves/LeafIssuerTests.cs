@@ -13,6 +13,10 @@ public sealed class LeafIssuerTests : IDisposable
 {
     private readonly TestNode _node = new();
 
+    private string Certificate => _node.PkiFile("apiserver.crt");
+
+    private string Key => _node.PkiFile("apiserver.key");
+
     public void Dispose() => _node.Dispose();
 
     [Fact]
@@ -134,8 +138,7 @@ public sealed class LeafIssuerTests : IDisposable
 
         Assert.Equal(["apiserver", "admin"], outcome.Leaves.Where(leaf => leaf.Changed).Select(leaf => leaf.Name));
         Assert.All(outcome.Leaves.Where(leaf => leaf.Changed), leaf => Assert.Equal(LeafDefect.Requested, leaf.Found));
-        var key = Path.Combine(_node.Paths.PkiDirectory, "apiserver.key");
-        Assert.NotEqual(before[key], File.ReadAllText(key));
+        Assert.NotEqual(before[Key], File.ReadAllText(Key));
         Assert.False(_node.Ensure().Changed);
     }
 
@@ -177,44 +180,40 @@ public sealed class LeafIssuerTests : IDisposable
 
     private void Break(string defect)
     {
-        var (certificate, key) = (
-            Path.Combine(_node.Paths.PkiDirectory, "apiserver.crt"),
-            Path.Combine(_node.Paths.PkiDirectory, "apiserver.key")
-        );
         switch (defect)
         {
             case "missing-key":
-                File.Delete(key);
+                File.Delete(Key);
                 break;
             case "missing-certificate":
-                File.Delete(certificate);
+                File.Delete(Certificate);
                 break;
             case "empty-certificate":
-                File.WriteAllText(certificate, "");
+                File.WriteAllText(Certificate, "");
                 break;
             case "empty-key":
-                File.WriteAllText(key, "");
+                File.WriteAllText(Key, "");
                 break;
             case "truncated-certificate":
-                File.WriteAllText(certificate, File.ReadAllText(certificate)[..200]);
+                File.WriteAllText(Certificate, File.ReadAllText(Certificate)[..200]);
                 break;
             case "truncated-key":
-                File.WriteAllText(key, File.ReadAllText(key)[..100]);
+                File.WriteAllText(Key, File.ReadAllText(Key)[..100]);
                 break;
             case "garbage":
-                File.WriteAllBytes(certificate, [0xff, 0xfe, 0, 1, 2]);
+                File.WriteAllBytes(Certificate, [0xff, 0xfe, 0, 1, 2]);
                 break;
             case "public-key-for-key":
-                File.WriteAllText(key, PrivateKey.Create(KeyAlgorithm.EcdsaP256).PublicKeyPem());
+                File.WriteAllText(Key, PrivateKey.Create(KeyAlgorithm.EcdsaP256).PublicKeyPem());
                 break;
             case "mismatched":
-                File.WriteAllText(key, PrivateKey.Create(KeyAlgorithm.EcdsaP256).ToPem());
+                File.WriteAllText(Key, PrivateKey.Create(KeyAlgorithm.EcdsaP256).ToPem());
                 break;
             case "world-readable-key":
-                File.SetUnixFileMode(key, FileModes.Public);
+                File.SetUnixFileMode(Key, FileModes.Public);
                 break;
             case "group-readable-key":
-                File.SetUnixFileMode(key, FileModes.Secret | UnixFileMode.GroupRead);
+                File.SetUnixFileMode(Key, FileModes.Secret | UnixFileMode.GroupRead);
                 break;
             case "wrong-authority":
                 _node.Signers = SignerSet.Create(_node.Settings, _node.Time);
@@ -239,10 +238,10 @@ public sealed class LeafIssuerTests : IDisposable
                 _node.Settings = _node.Settings with { KeyAlgorithm = KeyAlgorithm.EcdsaP384 };
                 break;
             case "no-authority-in-chain":
-                File.WriteAllText(certificate, First(File.ReadAllText(certificate)));
+                File.WriteAllText(Certificate, First(File.ReadAllText(Certificate)));
                 break;
             case "truncated-authority-in-chain":
-                File.WriteAllText(certificate, File.ReadAllText(certificate)[..^60]);
+                File.WriteAllText(Certificate, File.ReadAllText(Certificate)[..^60]);
                 break;
             default:
                 Assert.Fail(defect);
@@ -266,21 +265,8 @@ public sealed class LeafIssuerTests : IDisposable
 
     private async Task VerifyByOpenSsl()
     {
-        var pki = _node.Paths.PkiDirectory;
-        var moment = _node.Time.GetUtcNow().ToUnixTimeSeconds().ToString();
-        await OpenSsl.RunAsync(
-            "verify",
-            "-x509_strict",
-            "-attime",
-            moment,
-            "-purpose",
-            "sslserver",
-            "-verify_hostname",
-            "kubernetes.default.svc",
-            "-CAfile",
-            Path.Combine(pki, "ca.crt"),
-            Path.Combine(pki, "apiserver.crt")
-        );
-        await OpenSsl.RunAsync("pkey", "-in", Path.Combine(pki, "apiserver.key"), "-noout");
+        var authority = _node.PkiFile("ca.crt");
+        await OpenSsl.VerifyAsync(_node.Time, "sslserver", "-verify_hostname", "kubernetes.default.svc", "-CAfile", authority, Certificate);
+        await OpenSsl.RunAsync("pkey", "-in", Key, "-noout");
     }
 }

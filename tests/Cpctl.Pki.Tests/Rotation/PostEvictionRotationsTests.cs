@@ -9,6 +9,15 @@ public sealed class PostEvictionRotationsTests
 {
     private static readonly DateTimeOffset Evicted = new(2030, 1, 1, 12, 0, 0, TimeSpan.Zero);
 
+    private static readonly EvictedNode Node = new()
+    {
+        Name = "cp3",
+        Uid = "u3",
+        Role = NodeRoles.ControlPlane,
+        EvictedAt = Evicted,
+        Unrotated = [RotationName.Etcd, RotationName.Encryption],
+    };
+
     /// <summary>Minutes after the eviction at which the last rotation began; null for one that goes on.</summary>
     [Theory]
     [InlineData(RotationName.Etcd, 1, true, true)]
@@ -18,14 +27,6 @@ public sealed class PostEvictionRotationsTests
     [InlineData(RotationName.Cluster, 1, true, false)]
     public void Left_ByTable(string name, int beganAfter, bool complete, bool counts)
     {
-        var node = new EvictedNode
-        {
-            Name = "cp3",
-            Uid = "u3",
-            Role = NodeRoles.ControlPlane,
-            EvictedAt = Evicted,
-            Unrotated = [RotationName.Etcd, RotationName.Encryption],
-        };
         var last = new KeyRotationStatus
         {
             Id = "1",
@@ -37,7 +38,7 @@ public sealed class PostEvictionRotationsTests
 
         Assert.Equal(
             counts ? [RotationName.Encryption] : [RotationName.Etcd, RotationName.Encryption],
-            PostEvictionRotations.Left(node, last)
+            PostEvictionRotations.Left(Node, last)
         );
     }
 
@@ -51,15 +52,6 @@ public sealed class PostEvictionRotationsTests
     {
         foreach (var minutes in new[] { -1440, 1440 })
         {
-            var node = new EvictedNode
-            {
-                Name = "cp3",
-                Uid = "u3",
-                Role = NodeRoles.ControlPlane,
-                EvictedAt = Evicted,
-                Generation = evictedAt,
-                Unrotated = [RotationName.Etcd, RotationName.Encryption],
-            };
             var last = new KeyRotationStatus
             {
                 Id = "1",
@@ -70,7 +62,7 @@ public sealed class PostEvictionRotationsTests
                 CompletedAt = Evicted.AddDays(3),
             };
 
-            Assert.Equal(counts ? 1 : 2, PostEvictionRotations.Left(node, last).Count);
+            Assert.Equal(counts ? 1 : 2, PostEvictionRotations.Left(Node with { Generation = evictedAt }, last).Count);
         }
     }
 

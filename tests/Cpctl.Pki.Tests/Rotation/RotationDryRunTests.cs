@@ -8,9 +8,9 @@ public sealed class RotationDryRunTests
 {
     private static readonly ControlPlaneNode[] Nodes =
     [
-        Node("cp2", NodeRoles.ControlPlane),
-        Node("w1", NodeRoles.Worker),
-        Node("cp1", NodeRoles.ControlPlane),
+        NodeObjects.ControlPlane("cp2"),
+        NodeObjects.Worker("w1"),
+        NodeObjects.ControlPlane("cp1"),
     ];
 
     [Fact]
@@ -30,11 +30,4 @@ public sealed class RotationDryRunTests
             Assert.StartsWith("  restarts, one node at a time: ", lines[1], StringComparison.Ordinal);
             Assert.Equal(name == RotationName.Cluster, lines.Any(ring => ring.Contains("w1", StringComparison.Ordinal)));
         });
-
-    private static ControlPlaneNode Node(string name, string role) =>
-        new()
-        {
-            Metadata = new ObjectMeta { Name = name },
-            Spec = new ControlPlaneNodeSpec { Role = role },
-        };
 }

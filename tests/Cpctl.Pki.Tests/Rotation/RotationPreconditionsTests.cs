@@ -109,14 +109,5 @@ public sealed class RotationPreconditionsTests
             Status = new ControlPlaneStatus { Rotation = rotation },
         };
 
-    private static ControlPlaneNode[] Nodes(int count) =>
-        [
-            .. Enumerable
-                .Range(1, count)
-                .Select(i => new ControlPlaneNode
-                {
-                    Metadata = new ObjectMeta { Name = $"cp{i}" },
-                    Spec = new ControlPlaneNodeSpec { Role = NodeRoles.ControlPlane },
-                }),
-        ];
+    private static ControlPlaneNode[] Nodes(int count) => [.. Enumerable.Range(1, count).Select(i => NodeObjects.ControlPlane($"cp{i}"))];
 }

@@ -93,32 +93,19 @@ public sealed class TrustStateReaderTests
     }
 
     private static NodeTrustState Components(ControlPlaneNodeStatus? status) =>
-        TrustStateReader.OfComponents(
-            new ControlPlaneNode
-            {
-                Metadata = new ObjectMeta { Name = "cp1" },
-                Status = status,
-            },
-            RotationName.Etcd,
-            revision =>
-                revision switch
-                {
-                    2 => Keys("old", next: "new"),
-                    3 => Keys("new", retired: "old"),
-                    _ => null,
-                }
-        );
+        TrustStateReader.OfComponents(NodeObjects.ControlPlane("cp1", status), RotationName.Etcd, KeysOfRevision);
+
+    private static ClusterKeysStatus? KeysOfRevision(long revision) =>
+        revision switch
+        {
+            2 => Keys("old", next: "new"),
+            3 => Keys("new", retired: "old"),
+            _ => null,
+        };
 
     private static NodeTrustState Read(KeyRing ring, ControlPlaneNodeStatus? status) =>
-        TrustStateReader.OfCertificates(
-            new ControlPlaneNode
-            {
-                Metadata = new ObjectMeta { Name = "cp1" },
-                Status = status,
-            },
-            RotationName.Etcd,
-            ring,
-            revision => revision == 2 ? Keys("old", next: "new") : null
+        TrustStateReader.OfCertificates(NodeObjects.ControlPlane("cp1", status), RotationName.Etcd, ring, revision =>
+            revision == 2 ? Keys("old", next: "new") : null
         );
 
     private static ControlPlaneNodeStatus Status(long? current) =>

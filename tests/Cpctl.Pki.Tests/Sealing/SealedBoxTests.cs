@@ -17,28 +17,21 @@ public sealed class SealedBoxTests : IDisposable
         Gen
             .Byte.Array[0, 5000]
             .Seeded()
-            .Sample(
-                content =>
-                    SealedBox
-                        .Open(SealedBox.Seal(content, _key.PublicKey, Cluster, "cp2"), _key, Cluster, "cp2")
-                        .AsSpan()
-                        .SequenceEqual(content),
-                iter: 50
-            );
+            .Sample(content => SealedBox.Open(Seal(content), _key, Cluster, "cp2").AsSpan().SequenceEqual(content), iter: 50);
 
     [Fact]
     public void Seal_Twice_GivesDifferentBoxes()
     {
         byte[] content = [1, 2, 3];
 
-        Assert.NotEqual(SealedBox.Seal(content, _key.PublicKey, Cluster, "cp2"), SealedBox.Seal(content, _key.PublicKey, Cluster, "cp2"));
+        Assert.NotEqual(Seal(content), Seal(content));
     }
 
     [Fact]
     public void Open_WithAnyByteAltered_NeverGivesOtherContent()
     {
         byte[] content = [.. "a secret of some length"u8];
-        var box = SealedBox.Seal(content, _key.PublicKey, Cluster, "cp2");
+        var box = Seal(content);
 
         Gen.Select(Gen.Int[0, box.Length - 1], Gen.Byte[1, 255])
             .Seeded()
@@ -65,7 +58,7 @@ public sealed class SealedBoxTests : IDisposable
     public void Open_WithAnotherKey_SaysForWhichKeyItIs()
     {
         using var other = SealingKey.Create();
-        var box = SealedBox.Seal([1], _key.PublicKey, Cluster, "cp2");
+        var box = Seal([1]);
 
         var error = Assert.Throws<CryptographicException>(() => SealedBox.Open(box, other, Cluster, "cp2"));
 
@@ -76,7 +69,7 @@ public sealed class SealedBoxTests : IDisposable
     [Fact]
     public void Open_InAnotherContext_Refuses()
     {
-        var box = SealedBox.Seal([1], _key.PublicKey, Cluster, "cp2");
+        var box = Seal([1]);
 
         Assert.ThrowsAny<CryptographicException>(() => SealedBox.Open(box, _key, Cluster, "cp3"));
         Assert.ThrowsAny<CryptographicException>(() => SealedBox.Open(box, _key, Guid.NewGuid(), "cp2"));
@@ -102,4 +95,6 @@ public sealed class SealedBoxTests : IDisposable
         Assert.Null(SealingPublicKey.TryParseUrn("urn:cpctl:sealing:***"));
         Assert.Null(SealingPublicKey.TryParseUrn("https://example"));
     }
+
+    private byte[] Seal(byte[] content) => SealedBox.Seal(content, _key.PublicKey, Cluster, "cp2");
 }

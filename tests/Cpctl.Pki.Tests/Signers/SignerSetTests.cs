@@ -7,13 +7,16 @@ using Cpctl.Pki.Signers;
 namespace Cpctl.Pki.Tests.Signers;
 
 [Trait("Category", "Unit")]
-public sealed class SignerSetTests
+public sealed class SignerSetTests : IDisposable
 {
+    private readonly TestNode _node = new();
+
+    public void Dispose() => _node.Dispose();
+
     [Fact]
     public void Json_RoundTrip_KeepsEverything()
     {
-        using var node = new TestNode();
-        var original = node.Signers;
+        var original = _node.Signers;
         var rotating = new SignerSet
         {
             ClusterId = original.ClusterId,
@@ -40,9 +43,9 @@ public sealed class SignerSetTests
                         EncryptionProvider = EncryptionProvider.Aesgcm,
                         EncryptedResources = ["pods", "configmaps"],
                     },
-                    node.Time
+                    _node.Time
                 ),
-                Retired = [EncryptionKey.Create(new PkiSettings { Endpoint = "" }, node.Time)],
+                Retired = [EncryptionKey.Create(new PkiSettings { Endpoint = "" }, _node.Time)],
             },
         };
 
@@ -61,14 +64,13 @@ public sealed class SignerSetTests
     [InlineData("pods", true, 3)]
     public void Json_OfEncryptionKeys_HasTheOldestFormatThatSaysAll(string resources, bool isKms, int version)
     {
-        using var node = new TestNode();
         var settings = new PkiSettings
         {
             Endpoint = "",
             EncryptedResources = resources.Split(' ', StringSplitOptions.RemoveEmptyEntries),
             Kms = isKms ? new KmsSpec { Name = "vault", Endpoint = "unix:///run/kms/plugin.sock" } : null,
         };
-        var signers = node.Signers.With(new EncryptionKeys { Active = EncryptionKey.CreateNext(settings, node.Time) });
+        var signers = _node.Signers.With(new EncryptionKeys { Active = EncryptionKey.CreateNext(settings, _node.Time) });
 
         var json = signers.ToJson();
 
@@ -93,21 +95,18 @@ public sealed class SignerSetTests
     [Fact]
     public void Save_ThenTryLoad_GivesTheSameAndIsPrivate()
     {
-        using var node = new TestNode();
+        Assert.Null(SignerSet.TryLoad(_node.Paths));
+        Assert.True(_node.Signers.Save(_node.Paths));
+        Assert.False(_node.Signers.Save(_node.Paths));
 
-        Assert.Null(SignerSet.TryLoad(node.Paths));
-        Assert.True(node.Signers.Save(node.Paths));
-        Assert.False(node.Signers.Save(node.Paths));
-
-        Assert.Equal(node.Signers.ToJson(), SignerSet.TryLoad(node.Paths)!.ToJson());
-        Assert.Equal(FileModes.Secret, File.GetUnixFileMode(node.Paths.SignersFile));
+        Assert.Equal(_node.Signers.ToJson(), SignerSet.TryLoad(_node.Paths)!.ToJson());
+        Assert.Equal(FileModes.Secret, File.GetUnixFileMode(_node.Paths.SignersFile));
     }
 
     [Fact]
     public void FromJson_OfAnyPrefix_ThrowsCryptographicException()
     {
-        using var node = new TestNode();
-        var json = node.Signers.ToJson();
+        var json = _node.Signers.ToJson();
 
         for (var length = 0; length < json.Length - 2; length += 97)
             Assert.Throws<CryptographicException>(() => SignerSet.FromJson(json.AsSpan(0, length)));
@@ -116,8 +115,7 @@ public sealed class SignerSetTests
     [Fact]
     public void ToString_OfAnythingWithAKey_ShowsNoSecret()
     {
-        using var node = new TestNode();
-        var signers = node.Signers;
+        var signers = _node.Signers;
         string[] shown =
         [
             signers.ToString(),
@@ -134,31 +132,29 @@ public sealed class SignerSetTests
     [Fact]
     public void Create_Authority_IsBackdatedForSkewAndLivesAsLongAsAsked()
     {
-        using var node = new TestNode();
-        var certificate = node.Signers.Cluster.Active.Certificate;
+        var certificate = _node.Signers.Cluster.Active.Certificate;
 
-        Assert.Equal(node.Time.GetUtcNow() - CaKeyPair.ClockSkew, new DateTimeOffset(certificate.NotBefore));
-        Assert.Equal(node.Time.GetUtcNow() + TimeSpan.FromHours(87600), new DateTimeOffset(certificate.NotAfter));
+        Assert.Equal(_node.Time.GetUtcNow() - CaKeyPair.ClockSkew, new DateTimeOffset(certificate.NotBefore));
+        Assert.Equal(_node.Time.GetUtcNow() + TimeSpan.FromHours(87600), new DateTimeOffset(certificate.NotAfter));
         Assert.Equal("CN=kubernetes", certificate.Subject);
     }
 
     [Fact]
     public async Task Pin_OfAuthority_IsWhatKubeadmsDocumentationComputesWithOpenSsl()
     {
-        using var node = new TestNode();
-        node.Ensure();
-        var key = Path.Combine(node.Paths.Root, "key.der");
+        _node.Ensure();
+        var key = Path.Combine(_node.Paths.Root, "key.der");
 
         // openssl x509 -pubkey -in ca.crt | openssl pkey -pubin -outform der | openssl dgst -sha256 -hex
-        var pem = Path.Combine(node.Paths.Root, "key.pem");
+        var pem = Path.Combine(_node.Paths.Root, "key.pem");
         await File.WriteAllTextAsync(
             pem,
-            await OpenSsl.RunAsync("x509", "-noout", "-pubkey", "-in", Path.Combine(node.Paths.PkiDirectory, "ca.crt")),
+            await OpenSsl.RunAsync("x509", "-noout", "-pubkey", "-in", _node.PkiFile("ca.crt")),
             TestContext.Current.CancellationToken
         );
         await OpenSsl.RunAsync("pkey", "-pubin", "-in", pem, "-outform", "der", "-out", key);
         var digest = await OpenSsl.RunAsync("dgst", "-sha256", "-hex", key);
 
-        Assert.EndsWith(node.Signers.Cluster.Active.Pin.Value["sha256:".Length..], digest.Trim());
+        Assert.EndsWith(_node.Signers.Cluster.Active.Pin.Value["sha256:".Length..], digest.Trim());
     }
 }

@@ -10,8 +10,7 @@ public sealed class UserCertificateSubjectPolicyTests
     [InlineData("jane", "developers")]
     [InlineData("jane.doe@example.org", "org:team/a")]
     [InlineData("J+2", "systems")]
-    public void Objection_OrdinaryUser_HasNone(string user, string group) =>
-        Assert.Null(UserCertificateSubjectPolicy.Objection(new UserKubeconfigRequest(user, [group], TimeSpan.FromHours(1))));
+    public void Objection_OrdinaryUser_HasNone(string user, string group) => Assert.Null(Objection(user, [group], TimeSpan.FromHours(1)));
 
     [Theory]
     [InlineData("system:masters", "break-glass")]
@@ -22,9 +21,7 @@ public sealed class UserCertificateSubjectPolicyTests
     [InlineData("cpctl:operators", "group of your own")]
     public void Objection_GroupOfTheCluster_IsRefusedWithAnotherWay(string group, string remedy)
     {
-        var objection = UserCertificateSubjectPolicy.Objection(
-            new UserKubeconfigRequest("jane", ["developers", group], TimeSpan.FromHours(1))
-        );
+        var objection = Objection("jane", ["developers", group], TimeSpan.FromHours(1));
 
         Assert.Equal(ExitCode.Refused, objection?.Code);
         Assert.Contains(group, objection!.What, StringComparison.Ordinal);
@@ -43,8 +40,8 @@ public sealed class UserCertificateSubjectPolicyTests
     [InlineData("jane", "a", 9)]
     [InlineData("jane", "a", 60 * 24 * 365 * 70)]
     public void Objection_Malformed_IsBadInput(string user, string group, int minutes) =>
-        Assert.Equal(
-            ExitCode.BadInput,
-            UserCertificateSubjectPolicy.Objection(new UserKubeconfigRequest(user, [group], TimeSpan.FromMinutes(minutes)))?.Code
-        );
+        Assert.Equal(ExitCode.BadInput, Objection(user, [group], TimeSpan.FromMinutes(minutes))?.Code);
+
+    private static CpctlException? Objection(string user, string[] groups, TimeSpan life) =>
+        UserCertificateSubjectPolicy.Objection(new UserKubeconfigRequest(user, groups, life));
 }

@@ -21,7 +21,7 @@ public sealed class UserKubeconfigIssuerTests : IDisposable
     [Fact]
     public async Task Issue_User_IsOneOfTheCallersClusterWithItsOwnKey()
     {
-        var issued = await IssueAsync(new UserKubeconfigRequest("jane", ["developers", "testers"], TimeSpan.FromHours(8)));
+        var issued = await IssueAsync(Jane(groups: ["developers", "testers"]));
 
         var config = Yaml.Read(issued.Text)!;
         Assert.Equal("https://api.example.org:6443", (string?)config["clusters"]![0]!["cluster"]!["server"]);
@@ -37,7 +37,7 @@ public sealed class UserKubeconfigIssuerTests : IDisposable
     [Fact]
     public async Task Issue_User_TellsTheClusterNoKeyAndWritesTheCertificateDown()
     {
-        var issued = await IssueAsync(new UserKubeconfigRequest("jane", ["developers"], TimeSpan.FromHours(8)));
+        var issued = await IssueAsync(Jane(groups: ["developers"]));
 
         Assert.DoesNotContain("PRIVATE KEY", _cluster.Api.Everything(), StringComparison.Ordinal);
         Assert.DoesNotContain(
@@ -55,10 +55,7 @@ public sealed class UserKubeconfigIssuerTests : IDisposable
     {
         _cluster.BeKubernetes120();
 
-        Assert.Equal(
-            SigningCluster.Now + _cluster.Longest,
-            (await IssueAsync(new UserKubeconfigRequest("jane", [], TimeSpan.FromHours(8)))).ExpiresAt
-        );
+        Assert.Equal(SigningCluster.Now + _cluster.Longest, (await IssueAsync(Jane())).ExpiresAt);
     }
 
     [Fact]
@@ -78,7 +75,7 @@ public sealed class UserKubeconfigIssuerTests : IDisposable
         _cluster.Bind("shop", "team", "edit", ("Group", "developers"), ("User", "joe"));
         _cluster.Bind("shop", "joe", "admin", ("User", "joe"), ("ServiceAccount", "jane"));
 
-        var binding = Assert.Single((await IssueAsync(new UserKubeconfigRequest("jane", ["developers"], TimeSpan.FromHours(8)))).Bindings);
+        var binding = Assert.Single((await IssueAsync(Jane(groups: ["developers"]))).Bindings);
 
         Assert.Equal(("shop", "team"), (binding.Namespace, binding.Name));
         Assert.Equal(["group developers"], binding.Through);
@@ -89,9 +86,7 @@ public sealed class UserKubeconfigIssuerTests : IDisposable
     {
         _cluster.Api.Writes.Clear();
 
-        var refused = await Assert.ThrowsAsync<CpctlException>(() =>
-            IssueAsync(new UserKubeconfigRequest("jane", [], TimeSpan.FromHours(8)) { ClusterRole = "viwe" })
-        );
+        var refused = await Assert.ThrowsAsync<CpctlException>(() => IssueAsync(Jane() with { ClusterRole = "viwe" }));
 
         Assert.Equal(ExitCode.BadInput, refused.Code);
         Assert.Empty(_cluster.Api.Writes);
@@ -102,9 +97,7 @@ public sealed class UserKubeconfigIssuerTests : IDisposable
     {
         _cluster.IsSigning = false;
 
-        var failed = await Assert.ThrowsAsync<CpctlException>(() =>
-            IssueAsync(new UserKubeconfigRequest("jane", [], TimeSpan.FromHours(8)))
-        );
+        var failed = await Assert.ThrowsAsync<CpctlException>(() => IssueAsync(Jane()));
 
         Assert.Equal(ExitCode.Failed, failed.Code);
         Assert.Contains("kube-controller-manager", failed.Why, StringComparison.Ordinal);
@@ -121,7 +114,7 @@ public sealed class UserKubeconfigIssuerTests : IDisposable
                 ? new KubernetesApiException(System.Net.HttpStatusCode.Conflict, "Conflict", "modified")
                 : signs(verb, path);
 
-        await IssueAsync(new UserKubeconfigRequest("jane", [], TimeSpan.FromHours(8)));
+        await IssueAsync(Jane());
 
         Assert.Equal(2, refused);
     }
@@ -142,10 +135,12 @@ public sealed class UserKubeconfigIssuerTests : IDisposable
             }
         );
 
-        var issued = await IssueAsync(new UserKubeconfigRequest("jane", [], TimeSpan.FromHours(8)), authority: null);
+        var issued = await IssueAsync(Jane(), authority: null);
 
         Assert.Equal("CA", Decode(Yaml.Read(issued.Text)!["clusters"]![0]!["cluster"]!["certificate-authority-data"]));
     }
+
+    private static UserKubeconfigRequest Jane(string[]? groups = null) => new("jane", groups ?? [], TimeSpan.FromHours(8));
 
     private static string Decode(JsonNode? data) => Encoding.UTF8.GetString(Convert.FromBase64String((string)data!));
 

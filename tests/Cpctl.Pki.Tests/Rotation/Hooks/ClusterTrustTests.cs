@@ -36,16 +36,9 @@ public sealed class ClusterTrustTests : IDisposable
     public async Task Others_RegisteredOrAdmittedWorker_CountsAlthoughItReportsNothing()
     {
         _api.Put(ResourceTypes.Nodes, new KubeNode { Metadata = new ObjectMeta { Name = "w1" } });
-        _api.Put(ResourceTypes.ControlPlaneNodes, Worker("w2", null));
+        _api.Put(ResourceTypes.ControlPlaneNodes, NodeObjects.Worker("w2"));
         _api.Put(ResourceTypes.Nodes, new KubeNode { Metadata = new ObjectMeta { Name = "cp1" } });
-        _api.Put(
-            ResourceTypes.ControlPlaneNodes,
-            new ControlPlaneNode
-            {
-                Metadata = new ObjectMeta { Name = "cp1" },
-                Spec = new ControlPlaneNodeSpec { Role = NodeRoles.ControlPlane },
-            }
-        );
+        _api.Put(ResourceTypes.ControlPlaneNodes, NodeObjects.ControlPlane("cp1"));
         var others = await _sut.OthersAsync(Context(_published), Token);
         Assert.Equal(["w1", "w2"], others.Select(other => other.Name).Order(StringComparer.Ordinal));
         Assert.All(others, other => Assert.Null(other.Accepts));
@@ -55,29 +48,9 @@ public sealed class ClusterTrustTests : IDisposable
     public async Task Others_WorkerReports_StandsByItsKeysAndCertificates()
     {
         var ring = _line.Of(_published);
-        _api.Put(
-            ResourceTypes.ControlPlaneNodes,
-            Worker(
-                "w1",
-                new ControlPlaneNodeStatus
-                {
-                    LastHeartbeat = _time.GetUtcNow(),
-                    Keys = new ClusterKeysStatus
-                    {
-                        Lines =
-                        [
-                            new KeyRingStatus
-                            {
-                                Name = RotationName.Cluster,
-                                Active = ring.Active,
-                                Next = ring.Next,
-                            },
-                        ],
-                    },
-                    Certificates = [new CertificateStatus { Name = "kubelet", SignedBy = ring.Active }],
-                }
-            )
-        );
+        var status = Reporting(ring.Active, ring.Next);
+        status.Certificates = [new CertificateStatus { Name = "kubelet", SignedBy = ring.Active }];
+        _api.Put(ResourceTypes.ControlPlaneNodes, NodeObjects.Worker("w1", status));
         var worker = Assert.Single(await _sut.OthersAsync(Context(_published), Token));
         Assert.True(worker.IsReadyFor(ring.Next!));
         Assert.False(worker.HasMovedTo(ring.Next!));
@@ -86,7 +59,7 @@ public sealed class ClusterTrustTests : IDisposable
     [Fact]
     public async Task Others_CachedWorkerLags_ListsNodesOnlyOnceItIsReady()
     {
-        _api.Put(ResourceTypes.ControlPlaneNodes, Worker("uncached", null));
+        _api.Put(ResourceTypes.ControlPlaneNodes, NodeObjects.Worker("uncached"));
         var lists = 0;
         _api.Refuse = (verb, path) =>
         {
@@ -94,12 +67,11 @@ public sealed class ClusterTrustTests : IDisposable
             return null;
         };
         var context = Context(_line.Activate(_published));
-        _cached.Add(Worker("w1", null));
+        _cached.Add(NodeObjects.Worker("w1"));
         Assert.Equal("w1", Assert.Single(await _sut.OthersAsync(context, Token)).Name);
         Assert.Equal(0, lists);
 
-        var keys = new ClusterKeysStatus { Lines = [new KeyRingStatus { Name = RotationName.Cluster, Active = context.KeyRing.Active }] };
-        _cached[0] = Worker("w1", new ControlPlaneNodeStatus { LastHeartbeat = _time.GetUtcNow(), Keys = keys });
+        _cached[0] = NodeObjects.Worker("w1", Reporting(context.KeyRing.Active));
         Assert.Equal("uncached", Assert.Single(await _sut.OthersAsync(context, Token)).Name);
         Assert.Equal(2, lists);
     }
@@ -165,13 +137,20 @@ public sealed class ClusterTrustTests : IDisposable
         Assert.Equal(uses, (await _sut.RemainingAsync(context, Token)).Count);
     }
 
-    private static ControlPlaneNode Worker(string name, ControlPlaneNodeStatus? status) =>
-        new()
+    private ControlPlaneNodeStatus Reporting(string active, string? next = null)
+    {
+        var line = new KeyRingStatus
         {
-            Metadata = new ObjectMeta { Name = name },
-            Spec = new ControlPlaneNodeSpec { Role = NodeRoles.Worker },
-            Status = status,
+            Name = RotationName.Cluster,
+            Active = active,
+            Next = next,
         };
+        return new()
+        {
+            LastHeartbeat = _time.GetUtcNow(),
+            Keys = new ClusterKeysStatus { Lines = [line] },
+        };
+    }
 
     private RotationContext Context(SignerSet signers) =>
         new(new ControlPlane(), new KeyRotationStatus { Id = "1", Name = RotationName.Cluster }, signers, _line.Of(signers));

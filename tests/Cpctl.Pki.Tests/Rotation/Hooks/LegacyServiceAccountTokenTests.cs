@@ -76,10 +76,10 @@ public sealed class LegacyServiceAccountTokenTests
         return $"{content}.{Base64Url.EncodeToString(key.SignToken(Encoding.UTF8.GetBytes(content)))}";
     }
 
-    private static Secret Secret(string token) =>
+    internal static Secret Secret(string token, string name = "builder-token", string ns = "default") =>
         new()
         {
-            Metadata = new ObjectMeta { Namespace = "default", Name = "builder-token" },
+            Metadata = new ObjectMeta { Namespace = ns, Name = name },
             Type = LegacyServiceAccountToken.SecretType,
             Data = new Dictionary<string, byte[]>(StringComparer.Ordinal)
             {

@@ -52,17 +52,15 @@ public sealed class TokenRotationHooksTests
         await StoreAsync("b-token", Claims("b-token"), _case.Signers.ServiceAccounts.Active);
         _case.Time.Advance(TimeSpan.FromHours(25));
         Assert.Equal("the token of a Secret", Assert.Single(await RemainingAsync()).What);
-        var other = await TextAsync("b-token");
+        var other = Text("b-token");
 
         await ReplaceAsync();
 
         Assert.Empty(await RemainingAsync());
-        var token = LegacyServiceAccountToken.Of(
-            (await _case.Kubernetes.TryGetAsync(ResourceTypes.Secrets, "default", "a-token", HookCase.Token))!
-        )!;
+        var token = LegacyServiceAccountToken.Of(_case.Kubernetes.Get(ResourceTypes.Secrets, "default", "a-token"))!;
         using var key = ServiceAccountPublicKey.FromPem(_case.Signers.ServiceAccounts.Active.PublicKeyPem());
         Assert.True(token.IsSignedBy(key));
-        Assert.Equal(other, await TextAsync("b-token"));
+        Assert.Equal(other, Text("b-token"));
     }
 
     [Fact]
@@ -99,22 +97,8 @@ public sealed class TokenRotationHooksTests
     private Task ReplaceAsync() => _sut.ReplaceAsync(_case.Context, _ => Task.CompletedTask, HookCase.Token);
 
     private Task<Secret> StoreAsync(string name, string claims, PrivateKey key) =>
-        _case.MakeAsync(
-            new Secret
-            {
-                Metadata = new ObjectMeta { Namespace = "default", Name = name },
-                Type = LegacyServiceAccountToken.SecretType,
-                Data = new Dictionary<string, byte[]>(StringComparer.Ordinal)
-                {
-                    [LegacyServiceAccountToken.DataKey] = Encoding.UTF8.GetBytes(LegacyServiceAccountTokenTests.Token(claims, key)),
-                },
-            }
-        );
+        _case.MakeAsync(LegacyServiceAccountTokenTests.Secret(LegacyServiceAccountTokenTests.Token(claims, key), name));
 
-    private async Task<string> TextAsync(string name) =>
-        Encoding.UTF8.GetString(
-            (await _case.Kubernetes.TryGetAsync(ResourceTypes.Secrets, "default", name, HookCase.Token))!.Data![
-                LegacyServiceAccountToken.DataKey
-            ]
-        );
+    private string Text(string name) =>
+        Encoding.UTF8.GetString(_case.Kubernetes.Get(ResourceTypes.Secrets, "default", name).Data![LegacyServiceAccountToken.DataKey]);
 }

@@ -47,7 +47,6 @@ public sealed class UserSuppliedCaReaderTests : IDisposable
 
     private void Write(string name, string certificate, string key)
     {
-        Directory.CreateDirectory(Path.GetDirectoryName(Path.Combine(_directory, name))!);
         AtomicFile.Write(Path.Combine(_directory, $"{name}.crt"), certificate, FileModes.Public);
         AtomicFile.Write(Path.Combine(_directory, $"{name}.key"), key, FileModes.Secret);
     }

@@ -10,15 +10,16 @@ namespace Cpctl.Pki.Tests.Rotation.Schedule;
 [Trait("Category", "Unit")]
 public sealed class NextRotationSelectorTests
 {
+    private static readonly PkiSettings Settings = new() { Endpoint = "10.0.0.1:6443" };
+    private readonly FakeTimeProvider _time = new();
+
     /// <summary>A backup that was made in the middle of a rotation by schedule: neither status nor a request tells of it.</summary>
     [Fact]
     public void Next_RestoredControlPlaneKnowsOfNoRotation_IsTheOneThatTheKeysAreInTheMiddleOf()
     {
-        var time = new FakeTimeProvider();
-        var settings = new PkiSettings { Endpoint = "10.0.0.1:6443" };
-        var signers = RotationStrategies.Find(RotationName.Encryption)!.Publish(SignerSet.Create(settings, time), settings, time);
+        var signers = RotationStrategies.Find(RotationName.Encryption)!.Publish(SignerSet.Create(Settings, _time), Settings, _time);
 
-        var rotation = new NextRotationSelector([], [], time.GetUtcNow()).Next(new ControlPlane(), signers);
+        var rotation = new NextRotationSelector([], [], _time.GetUtcNow()).Next(new ControlPlane(), signers);
 
         Assert.Equal((RotationName.Encryption, 0), (rotation.Name, rotation.Generation));
     }
@@ -26,8 +27,7 @@ public sealed class NextRotationSelectorTests
     [Fact]
     public void Next_AdoptedKeysHaveAnOlderOne_DropsItAndTheRequestStaysOpen()
     {
-        var time = new FakeTimeProvider();
-        var made = SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.1:6443" }, time);
+        var made = SignerSet.Create(Settings, _time);
         var signers = new SignerSet
         {
             ClusterId = made.ClusterId,
@@ -37,12 +37,8 @@ public sealed class NextRotationSelectorTests
             ServiceAccounts = made.ServiceAccounts,
             Encryption = new EncryptionKeys { Active = EncryptionKey.None, Retired = [made.Encryption.Active] },
         };
-        var annotations = new Dictionary<string, string>(StringComparer.Ordinal) { [WellKnownNames.RotateAnnotation] = "encryption/5" };
 
-        var rotation = new NextRotationSelector([], [], time.GetUtcNow()).Next(
-            new() { Metadata = new() { Annotations = annotations } },
-            signers
-        );
+        var rotation = new NextRotationSelector([], [], _time.GetUtcNow()).Next(Requesting("encryption/5"), signers);
 
         Assert.Equal((RotationName.Encryption, "resumed-0"), (rotation.Name, rotation.Id));
     }
@@ -59,12 +55,9 @@ public sealed class NextRotationSelectorTests
         string id
     )
     {
-        var time = new FakeTimeProvider();
-        var signers = SignerSet.Create(new PkiSettings { Endpoint = "10.0.0.1:6443" }, time);
-        var annotations = new Dictionary<string, string>(StringComparer.Ordinal) { [WellKnownNames.RotateAnnotation] = "encryption/5" };
-        var controlPlane = new ControlPlane { Metadata = new ObjectMeta { Annotations = annotations } };
+        var signers = SignerSet.Create(Settings, _time);
 
-        var rotation = new NextRotationSelector([], [due], time.GetUtcNow(), heldUp).Next(controlPlane, signers);
+        var rotation = new NextRotationSelector([], [due], _time.GetUtcNow(), heldUp).Next(Requesting("encryption/5"), signers);
 
         Assert.Equal((expected, id), (rotation.Name, rotation.Id));
     }
@@ -77,4 +70,7 @@ public sealed class NextRotationSelectorTests
             expected,
             new NextRotationSelector([], [RotationName.Encryption], DateTimeOffset.UnixEpoch, heldUp).HasWork(new ControlPlane())
         );
+
+    private static ControlPlane Requesting(string rotation) =>
+        new() { Metadata = { Annotations = new Dictionary<string, string> { [WellKnownNames.RotateAnnotation] = rotation } } };
 }
