@@ -25,14 +25,9 @@ public sealed class BoltWriterTests
     [InlineData(8400)]
     public void Finish_ValuesJustOverAPageBoundary_LeaveLittleUnused(int size)
     {
-        using var output = new MemoryStream();
-        var writer = new BoltWriter(output, 4096);
-        writer.Bucket("key"u8);
-        for (var i = 0; i < 1000; i++)
-            writer.Add(Encoding.UTF8.GetBytes($"{i:00000}"), new byte[size]);
-        writer.Finish();
+        var bytes = Write(pageSize: 4096, Enumerable.Range(0, 1000).Select(i => Encoding.UTF8.GetBytes($"{i:00000}")), size);
 
-        Assert.InRange(output.Length, size * 1000L, size * 1100L);
+        Assert.InRange(bytes.LongLength, size * 1000L, size * 1100L);
     }
 
     [Fact]
@@ -73,15 +68,9 @@ public sealed class BoltWriterTests
     {
         for (var entries = 100; entries < 20_000; entries = (entries * 5 / 3) + 1)
         {
-            using var output = new MemoryStream();
-            var writer = new BoltWriter(output, 1024);
-            writer.Bucket("key"u8);
-            for (var i = 0; i < entries; i++)
-                writer.Add(new RevisionKey(i + 1, 0, false).ToBytes(), new byte[30]);
+            var keys = Enumerable.Range(1, entries).Select(revision => new RevisionKey(revision, 0, false).ToBytes());
+            var bytes = Write(pageSize: 1024, keys, valueSize: 30);
 
-            writer.Finish();
-
-            var bytes = output.ToArray();
             for (var page = 2; page < bytes.Length / 1024; page++)
             {
                 var head = bytes.AsSpan(page * 1024);
@@ -100,15 +89,8 @@ public sealed class BoltWriterTests
                 lengths =>
                 {
                     var keys = lengths.Select((length, i) => $"{i:00000}{new string('k', length)}").ToList();
-                    using var output = new MemoryStream();
-                    var writer = new BoltWriter(output, 1024);
-                    writer.Bucket("key"u8);
-                    foreach (var key in keys)
-                        writer.Add(Encoding.UTF8.GetBytes(key), new byte[600]);
+                    var bytes = Write(pageSize: 1024, keys.Select(key => Encoding.UTF8.GetBytes(key)), valueSize: 600);
 
-                    writer.Finish();
-
-                    var bytes = output.ToArray();
                     var (found, damage) = Read(bytes);
                     Assert.Empty(damage.First);
                     Assert.Equal(keys.Select(key => $"{key} 600"), found.Lines.Skip(1));
@@ -132,6 +114,18 @@ public sealed class BoltWriterTests
 
         Assert.Throws<InvalidDataException>(() => writer.Add("b"u8, "2"u8));
         Assert.Throws<InvalidDataException>(() => writer.Add("a"u8, "2"u8));
+    }
+
+    private static byte[] Write(int pageSize, IEnumerable<byte[]> keys, int valueSize)
+    {
+        using var output = new MemoryStream();
+        var writer = new BoltWriter(output, pageSize);
+        writer.Bucket("key"u8);
+        foreach (var key in keys)
+            writer.Add(key, new byte[valueSize]);
+
+        writer.Finish();
+        return output.ToArray();
     }
 
     private static (Listing Found, DatabaseDamageCollector Damage) Read(byte[] file)

@@ -163,13 +163,7 @@ public sealed class DatabaseInspectorTests
             .Sample(
                 (changes, length) =>
                 {
-                    var damaged = image[..Math.Min(length, image.Length)];
-                    Span<byte> bytes = stackalloc byte[8];
-                    foreach (var (place, value, size) in changes.Where(change => change.Item1 + 8 <= damaged.Length))
-                    {
-                        BinaryPrimitives.WriteUInt64LittleEndian(bytes, value);
-                        bytes[..size].CopyTo(damaged.AsSpan(place));
-                    }
+                    var damaged = RaftLogFuzzTests.Damage(image, changes, length);
 
                     try
                     {

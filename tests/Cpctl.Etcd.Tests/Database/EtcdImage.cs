@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using System.Security.Cryptography;
 using System.Text;
 using Cpctl.Etcd.Database;
 using Google.Protobuf;
@@ -83,9 +82,6 @@ internal sealed class EtcdImage
         BoltImage.Meta(file, 1, 7, root, freeList, Gap);
         return file;
     }
-
-    /// <summary>Builds a snapshot as etcd sends it: the database followed by its SHA-256.</summary>
-    public byte[] Snapshot() => Build() is var file ? [.. file, .. SHA256.HashData(file)] : [];
 
     private ulong NextPage => (ulong)(_pages.Count + Gap);
 

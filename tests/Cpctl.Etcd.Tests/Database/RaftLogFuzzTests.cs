@@ -68,7 +68,8 @@ public sealed class RaftLogFuzzTests
         }
     }
 
-    private static byte[] Damage(byte[] whole, (int Place, ulong Value, int Size)[] changes, int length)
+    /// <summary>Returns a copy that is cut to a length and has the low bytes of each value written at its place.</summary>
+    internal static byte[] Damage(byte[] whole, (int Place, ulong Value, int Size)[] changes, int length)
     {
         var damaged = whole[..Math.Min(length, whole.Length)];
         var bytes = new byte[8];

@@ -112,20 +112,13 @@ public sealed class DataDirectoryValidatorTests : IDisposable
             new DataDirectoryValidator(Path.Combine(_path, "absent")).Check(_identity with { HasStarted = true })!.Exit
         );
 
-    [Fact]
-    public void Check_DatabaseTruncated_Lost()
+    [Theory]
+    [InlineData(4096, 64)] // the database is truncated
+    [InlineData(20_480, 0)] // the log file is empty
+    public void Check_FileCutShort_Lost(int databaseBytes, int logBytes)
     {
         Sut.Stamp(_identity);
-        WriteData(databaseBytes: 4096);
-
-        Assert.Equal(LaunchExitCode.LostData, Sut.Check(_identity)!.Exit);
-    }
-
-    [Fact]
-    public void Check_LogFileEmpty_Lost()
-    {
-        Sut.Stamp(_identity);
-        WriteData(logBytes: 0);
+        WriteData(databaseBytes, logBytes);
 
         Assert.Equal(LaunchExitCode.LostData, Sut.Check(_identity)!.Exit);
     }

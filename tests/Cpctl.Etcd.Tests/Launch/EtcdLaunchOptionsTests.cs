@@ -7,6 +7,17 @@ namespace Cpctl.Etcd.Tests.Launch;
 [Trait("Category", "Unit")]
 public sealed class EtcdLaunchOptionsTests
 {
+    private static readonly MemberIdentity Identity = new(
+        "cp1",
+        "aa",
+        "bb",
+        2,
+        "cp1=https://h:2380",
+        MemberIdentity.StateExisting,
+        "tok",
+        "https://h:2380"
+    );
+
     [Fact]
     public void Parse_Everything_BothSpellings()
     {
@@ -46,16 +57,6 @@ public sealed class EtcdLaunchOptionsTests
     public void CommandFor_Identity_IsAddedAfterTheRenderedArguments()
     {
         var options = EtcdLaunchOptions.Parse(["--data-dir=/d", "--identity=/i", "--", "etcd", "--snapshot-count=1"]);
-        var identity = new MemberIdentity(
-            "cp1",
-            "aa",
-            "bb",
-            2,
-            "cp1=https://h:2380",
-            MemberIdentity.StateExisting,
-            "tok",
-            "https://h:2380"
-        );
 
         Assert.Equal(
             [
@@ -68,7 +69,7 @@ public sealed class EtcdLaunchOptionsTests
                 "--initial-cluster-state=existing",
                 "--initial-cluster-token=tok",
             ],
-            EtcdLauncher.CommandFor(options, identity)
+            EtcdLauncher.CommandFor(options, Identity)
         );
     }
 
@@ -82,21 +83,11 @@ public sealed class EtcdLaunchOptionsTests
             "etcd",
             .. EtcdFlags.For(ReleaseVersion.Parse("3.5.30"), new EtcdSpec()),
         ]);
-        var identity = new MemberIdentity(
-            "cp1",
-            "aa",
-            "bb",
-            2,
-            "cp1=https://h:2380",
-            MemberIdentity.StateExisting,
-            "tok",
-            "https://h:2380"
-        );
 
-        Assert.Contains("--experimental-initial-corrupt-check=true", EtcdLauncher.CommandFor(options, identity));
+        Assert.Contains("--experimental-initial-corrupt-check=true", EtcdLauncher.CommandFor(options, Identity));
         Assert.Contains(
             "--experimental-initial-corrupt-check=false",
-            EtcdLauncher.CommandFor(options, identity with { SkipsContentCheck = true })
+            EtcdLauncher.CommandFor(options, Identity with { SkipsContentCheck = true })
         );
     }
 }

@@ -21,7 +21,7 @@ public sealed class MaintenancePlannerTests
     [InlineData(99, 0)] // too small to be worth a pause
     [InlineData(200, 120)] // 40 %
     public void Next_RuleIsNotMet_LeavesThemAlone(long size, long inUse) =>
-        Assert.IsType<MaintenanceStep.Nothing>(MaintenancePlanner.Next(View(Db(1, size, inUse), Db(2), Db(3)), Rules, Fresh));
+        Assert.IsType<MaintenanceStep.Nothing>(Next(View(Db(1, size, inUse), Db(2), Db(3))));
 
     [Fact]
     public void Next_FragmentationIsTurnedOff_LeavesThemAlone() =>
@@ -34,7 +34,7 @@ public sealed class MaintenancePlannerTests
     {
         Assert.Equal(2UL, Defragmented(View(Db(1, 200, 50), Db(2, 200, 50), Db(3, 200, 50))));
         Assert.Equal(3UL, Defragmented(View(Db(1, 200, 50), Db(2), Db(3, 200, 50))));
-        var move = Assert.IsType<MaintenanceStep.MoveLeader>(MaintenancePlanner.Next(View(Db(1, 200, 50), Db(2), Db(3)), Rules, Fresh));
+        var move = Assert.IsType<MaintenanceStep.MoveLeader>(Next(View(Db(1, 200, 50), Db(2), Db(3))));
         Assert.Equal(1UL, move.From);
         Assert.NotEqual(1UL, move.To);
     }
@@ -45,7 +45,7 @@ public sealed class MaintenancePlannerTests
     [Fact]
     public void Next_AnotherMemberIsUnhealthy_Waits()
     {
-        var step = MaintenancePlanner.Next(View(Db(1), Db(2, 200, 50), Views.DeadVoter(3)), Rules, Fresh);
+        var step = Next(View(Db(1), Db(2, 200, 50), Views.DeadVoter(3)));
         Assert.Contains("cp3 is unhealthy", Assert.IsType<MaintenanceStep.Wait>(step).Reason, StringComparison.Ordinal);
     }
 
@@ -53,22 +53,18 @@ public sealed class MaintenancePlannerTests
     public void Next_RewrittenAMomentAgo_IsNotRewrittenAgain()
     {
         var memory = Fresh with { DefragmentedAt = new Dictionary<ulong, DateTimeOffset> { [2] = Views.Start - TimeSpan.FromMinutes(1) } };
-        Assert.IsType<MaintenanceStep.Nothing>(MaintenancePlanner.Next(View(Db(1), Db(2, 200, 50), Db(3)), Rules, memory));
+        Assert.IsType<MaintenanceStep.Nothing>(Next(View(Db(1), Db(2, 200, 50), Db(3)), memory));
     }
 
     [Fact]
     public void Next_NoSpace_CompactsFirst() =>
-        Assert.IsType<MaintenanceStep.Compact>(
-            MaintenancePlanner.Next(Full(Db(1, 1000, 900), Db(2, 1000, 900), Db(3, 1000, 900)), Rules, Fresh)
-        );
+        Assert.IsType<MaintenanceStep.Compact>(Next(Full(Db(1, 1000, 900), Db(2, 1000, 900), Db(3, 1000, 900))));
 
     [Fact]
     public void Next_NoSpaceAndCompacted_RewritesFollowersThenMovesLeadership()
     {
         Assert.Equal(2UL, Defragmented(Full(Db(1, 1000, 200), Db(2, 1000, 200), Db(3, 1000, 200)), Compacted));
-        Assert.IsType<MaintenanceStep.MoveLeader>(
-            MaintenancePlanner.Next(Full(Db(1, 1000, 200), Db(2, 200, 200), Db(3, 200, 200)), Rules, Compacted)
-        );
+        Assert.IsType<MaintenanceStep.MoveLeader>(Next(Full(Db(1, 1000, 200), Db(2, 200, 200), Db(3, 200, 200)), Compacted));
     }
 
     [Fact]
@@ -78,7 +74,7 @@ public sealed class MaintenancePlannerTests
     [Fact]
     public void Next_NoSpaceAndThereIsRoomEverywhere_Disarms()
     {
-        var step = MaintenancePlanner.Next(Full(Db(1, 200, 200), Db(2, 200, 200), Db(3, 200, 200)), Rules, Compacted);
+        var step = Next(Full(Db(1, 200, 200), Db(2, 200, 200), Db(3, 200, 200)), Compacted);
         Assert.Equal(new EtcdAlarm(2, EtcdAlarmKind.NoSpace), Assert.IsType<MaintenanceStep.Disarm>(step).Alarm);
     }
 
@@ -88,14 +84,12 @@ public sealed class MaintenancePlannerTests
         var full = Full(Db(1, 1000, 990), Db(2, 1000, 990), Db(3, 1000, 990));
         Assert.Contains(
             "cpctl etcd make-room",
-            Assert.IsType<MaintenanceStep.Wait>(MaintenancePlanner.Next(full, Rules, Compacted)).Reason,
+            Assert.IsType<MaintenanceStep.Wait>(Next(full, Compacted)).Reason,
             StringComparison.Ordinal
         );
 
         // Deletions free space only when history goes.
-        Assert.IsType<MaintenanceStep.Compact>(
-            MaintenancePlanner.Next(full, Rules, Compacted with { Now = Views.Start + TimeSpan.FromMinutes(1) })
-        );
+        Assert.IsType<MaintenanceStep.Compact>(Next(full, Compacted with { Now = Views.Start + TimeSpan.FromMinutes(1) }));
     }
 
     [Fact]
@@ -111,9 +105,9 @@ public sealed class MaintenancePlannerTests
         var followerIsDoneAgain = somethingWasDeleted with { DefragmentedTo = new Dictionary<ulong, long> { [2] = 546 } };
 
         Assert.Equal(2UL, Defragmented(full, followerIsDone with { DefragmentedTo = new Dictionary<ulong, long>() }));
-        Assert.IsType<MaintenanceStep.Wait>(MaintenancePlanner.Next(full, Rules, followerIsDone));
+        Assert.IsType<MaintenanceStep.Wait>(Next(full, followerIsDone));
         Assert.Equal(2UL, Defragmented(full, somethingWasDeleted));
-        Assert.IsType<MaintenanceStep.MoveLeader>(MaintenancePlanner.Next(full, Rules, followerIsDoneAgain));
+        Assert.IsType<MaintenanceStep.MoveLeader>(Next(full, followerIsDoneAgain));
     }
 
     [Fact]
@@ -124,7 +118,7 @@ public sealed class MaintenancePlannerTests
     public void Next_Corrupt_TouchesNothing()
     {
         var view = View(Db(1, 900, 1), Db(2, 900, 1), Db(3, 900, 1)) with { Alarms = [new EtcdAlarm(2, EtcdAlarmKind.Corrupt)] };
-        Assert.IsType<MaintenanceStep.Nothing>(MaintenancePlanner.Next(view, Rules, Fresh));
+        Assert.IsType<MaintenanceStep.Nothing>(Next(view));
     }
 
     internal static ObservedMember Db(ulong id, long megabytes = 10, long inUse = 10)
@@ -141,6 +135,9 @@ public sealed class MaintenancePlannerTests
             Alarms = [new EtcdAlarm(2, EtcdAlarmKind.NoSpace)],
         };
 
+    private static MaintenanceStep Next(ClusterView view, MaintenanceHistory? memory = null) =>
+        MaintenancePlanner.Next(view, Rules, memory ?? Fresh);
+
     private static ulong Defragmented(ClusterView view, MaintenanceHistory? memory = null) =>
-        Assert.IsType<MaintenanceStep.Defragment>(MaintenancePlanner.Next(view, Rules, memory ?? Fresh)).MemberId;
+        Assert.IsType<MaintenanceStep.Defragment>(Next(view, memory)).MemberId;
 }

@@ -16,13 +16,7 @@ public sealed class MemberRepairPlannerTests
         new()
         {
             // name, view, who differs, who is named, the step
-            {
-                "all equal",
-                Of(Voter(1), Voter(2), Voter(3)),
-                "",
-                null,
-                "3 members hold the same keys at revision 10, and there is no Corrupt alarm"
-            },
+            { "all equal", ThreeHealthy, "", null, "3 members hold the same keys at revision 10, and there is no Corrupt alarm" },
             { "all equal, alarm", Raised(Voter(1), Voter(2), Voter(3)), "", null, "disarm the alarm Corrupt of member 0000000000000002" },
             { "the wrong one is out", Raised(Voter(1), Voter(3)), "", null, "disarm the alarm Corrupt of member 0000000000000002" },
             {
@@ -33,7 +27,7 @@ public sealed class MemberRepairPlannerTests
                 "remove cp2 (0000000000000002): it holds other keys than the majority"
             },
             { "the leader differs", Raised(Voter(1), Voter(2), Voter(3)), "cp1", null, "move leadership to cp2: cp1 leads" },
-            { "without an alarm", Of(Voter(1), Voter(2), Voter(3)), "cp3", null, "remove cp3" },
+            { "without an alarm", ThreeHealthy, "cp3", null, "remove cp3" },
             { "two of five differ", Raised(Voter(1), Voter(2), Voter(3), Voter(4), Voter(5)), "cp1 cp2", null, "remove cp2" },
             {
                 "no majority",
@@ -64,17 +58,7 @@ public sealed class MemberRepairPlannerTests
                 "can't be removed: 1 of the other 2 voters are healthy"
             },
             { "one is down, the others are equal", Raised(Voter(1), Voter(2), DeadVoter(3)), "", null, "disarm the alarm Corrupt" },
-            {
-                "no quorum",
-                Of(Voter(1)) with
-                {
-                    IsLinearizable = false,
-                    Problem = "timeout",
-                },
-                "",
-                null,
-                "no quorum of etcd answers: timeout"
-            },
+            { "no quorum", WithoutQuorum("timeout", Voter(1)), "", null, "no quorum of etcd answers: timeout" },
         };
 
     [Theory]

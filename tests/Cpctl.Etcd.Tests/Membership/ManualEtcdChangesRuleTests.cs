@@ -9,13 +9,13 @@ public sealed class ManualEtcdChangesRuleTests
     private static readonly MembershipRequests Three = Requests(Stays(1), Stays(2), Stays(3));
 
     [Fact]
-    public void Of_NothingStrange_IsEmpty() => Assert.Empty(ManualEtcdChangesRule.Of(Of(Voter(1), Voter(2), Voter(3)), Three, null));
+    public void Of_NothingStrange_IsEmpty() => Assert.Empty(ManualEtcdChangesRule.Of(ThreeHealthy, Three, null));
 
     [Fact]
     public void Of_Downgrade_IsNamedWithTheWayBack() =>
         Assert.Contains(
             "etcdctl downgrade cancel",
-            Assert.Single(ManualEtcdChangesRule.Of(Of(Voter(1), Voter(2), Voter(3)), Three, "3.5.0")),
+            Assert.Single(ManualEtcdChangesRule.Of(ThreeHealthy, Three, "3.5.0")),
             StringComparison.Ordinal
         );
 

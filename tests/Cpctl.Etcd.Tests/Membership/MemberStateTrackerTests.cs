@@ -1,4 +1,5 @@
 using Cpctl.Etcd.Membership;
+using Cpctl.Etcd.Observation;
 using Microsoft.Extensions.Time.Testing;
 using static Cpctl.Etcd.Tests.Membership.Views;
 
@@ -8,15 +9,17 @@ namespace Cpctl.Etcd.Tests.Membership;
 public sealed class MemberStateTrackerTests
 {
     private readonly FakeTimeProvider _time = new(Start);
+    private readonly MemberStateTracker _history;
+
+    public MemberStateTrackerTests() => _history = new MemberStateTracker(_time);
 
     [Fact]
     public void Observe_SameLearnerAgain_KeepsFirstSighting()
     {
-        var history = new MemberStateTracker(_time);
-        history.Observe(Of(Voter(1), UnstartedLearner(2)));
+        _history.Observe(Of(Voter(1), UnstartedLearner(2)));
         _time.Advance(TimeSpan.FromSeconds(30));
 
-        var clock = history.Observe(Of(Voter(1), UnstartedLearner(2)));
+        var clock = _history.Observe(Of(Voter(1), UnstartedLearner(2)));
 
         Assert.Equal(TimeSpan.FromSeconds(30), clock.LearnerFor(2));
         Assert.Equal(TimeSpan.FromSeconds(30), clock.UnhealthyFor(2));
@@ -25,12 +28,11 @@ public sealed class MemberStateTrackerTests
     [Fact]
     public void Observe_HealthyInBetween_StartsAnew()
     {
-        var history = new MemberStateTracker(_time);
-        history.Observe(Of(Voter(1), Voter(2), DeadVoter(3)));
+        _history.Observe(ThirdDead);
         _time.Advance(TimeSpan.FromSeconds(30));
-        history.Observe(Of(Voter(1), Voter(2), Voter(3)));
+        _history.Observe(ThreeHealthy);
 
-        Assert.Equal(TimeSpan.Zero, history.Observe(Of(Voter(1), Voter(2), DeadVoter(3))).UnhealthyFor(3));
+        Assert.Equal(TimeSpan.Zero, _history.Observe(ThirdDead).UnhealthyFor(3));
     }
 
     /// <summary>
@@ -39,12 +41,12 @@ public sealed class MemberStateTrackerTests
     [Fact]
     public void Observe_LearnerThatDoesNotAnswerGetsMore_HasNotStalled()
     {
-        var (history, view) = (new MemberStateTracker(_time), Of(Voter(1), UnstartedLearner(2)));
+        var view = Of(Voter(1), UnstartedLearner(2));
         MembershipStep? step = null;
         for (var minute = 0; minute < 20; minute++)
         {
             var requests = Requests(Stays(1), Stays(2) with { ReceivedBytes = minute * 1_000_000 });
-            step = MembershipPlanner.Next(view, requests, history.Observe(view, requests));
+            step = Next(view, requests);
             Assert.IsType<MembershipStep.Wait>(step);
             _time.Advance(TimeSpan.FromMinutes(1));
         }
@@ -53,7 +55,7 @@ public sealed class MemberStateTrackerTests
         foreach (var received in new[] { 5_000_000, 9_000_000, 18_000_000 })
         {
             var requests = Requests(Stays(1), Stays(2) with { ReceivedBytes = received });
-            step = MembershipPlanner.Next(view, requests, history.Observe(view, requests));
+            step = Next(view, requests);
             _time.Advance(TimeSpan.FromMinutes(1));
         }
 
@@ -63,42 +65,39 @@ public sealed class MemberStateTrackerTests
     [Fact]
     public void Observe_LearnerComesNearer_HasNotStalledButNotForEver()
     {
-        var history = new MemberStateTracker(_time);
         for (ulong minute = 0; minute < 59; minute++)
         {
             var view = Of(Voter(1, applied: 90_000, committed: 90_000), Learner(2, minute * 1_000));
-            Assert.IsType<MembershipStep.Wait>(
-                MembershipPlanner.Next(view, Requests(Stays(1), Stays(2)), history.Observe(view, Requests(Stays(1), Stays(2))))
-            );
+            Assert.IsType<MembershipStep.Wait>(Next(view, Requests(Stays(1), Stays(2))));
             _time.Advance(TimeSpan.FromMinutes(1));
         }
 
         _time.Advance(TimeSpan.FromMinutes(1));
         var late = Of(Voter(1, applied: 90_000, committed: 90_000), Learner(2, 60_000));
-        Assert.IsType<MembershipStep.RemoveStaleLearner>(
-            MembershipPlanner.Next(late, Requests(Stays(1), Stays(2)), history.Observe(late, Requests(Stays(1), Stays(2))))
-        );
+        Assert.IsType<MembershipStep.RemoveStaleLearner>(Next(late, Requests(Stays(1), Stays(2))));
     }
 
     [Fact]
     public void Observe_LeaverServesNoMore_IsForgotten()
     {
-        var (history, view) = (new MemberStateTracker(_time), Of(Voter(1), Voter(2), Voter(3)));
+        var view = ThreeHealthy;
         var requests = Requests(Leaves(3) with { StillServes = true });
-        history.Observe(view, requests);
+        _history.Observe(view, requests);
         _time.Advance(TimeSpan.FromSeconds(30));
 
-        Assert.Equal(TimeSpan.FromSeconds(30), history.Observe(view, requests).DrainingFor(3));
-        Assert.Equal(TimeSpan.Zero, history.Observe(view, Requests(Leaves(3))).DrainingFor(3));
+        Assert.Equal(TimeSpan.FromSeconds(30), _history.Observe(view, requests).DrainingFor(3));
+        Assert.Equal(TimeSpan.Zero, _history.Observe(view, Requests(Leaves(3))).DrainingFor(3));
     }
 
     [Fact]
     public void Observe_NoQuorum_BlamesNobody()
     {
-        var history = new MemberStateTracker(_time);
-        history.Observe(Of(DeadVoter(1), DeadVoter(2), DeadVoter(3)) with { IsLinearizable = false });
+        _history.Observe(Of(DeadVoter(1), DeadVoter(2), DeadVoter(3)) with { IsLinearizable = false });
         _time.Advance(TimeSpan.FromHours(1));
 
-        Assert.Equal(TimeSpan.Zero, history.Observe(Of(Voter(1), Voter(2), DeadVoter(3))).UnhealthyFor(3));
+        Assert.Equal(TimeSpan.Zero, _history.Observe(ThirdDead).UnhealthyFor(3));
     }
+
+    private MembershipStep Next(ClusterView view, MembershipRequests requests) =>
+        MembershipPlanner.Next(view, requests, _history.Observe(view, requests));
 }

@@ -1,5 +1,6 @@
 using Cpctl.Etcd.Membership;
 using Cpctl.Etcd.Observation;
+using static Cpctl.Etcd.Membership.MembershipPlanner;
 using static Cpctl.Etcd.Tests.Membership.Views;
 
 namespace Cpctl.Etcd.Tests.Membership;
@@ -12,20 +13,10 @@ public sealed class MembershipPlannerTests
     public static TheoryData<string, ClusterView, MembershipRequests, object> Joining =>
         new()
         {
-            { "all as wanted", Of(Voter(1), Voter(2), Voter(3)), Requests(Stays(1), Stays(2), Stays(3)), new MembershipStep.Nothing() },
-            { "first join", Of(Bootstrap), Requests(Joins(1)), new MembershipStep.AddLearner("cp1", PeerUrl(1)) },
-            {
-                "two at once: by name",
-                Of(Voter(1)),
-                Requests(Stays(1), Joins(3), Joins(2)),
-                new MembershipStep.AddLearner("cp2", PeerUrl(2))
-            },
-            {
-                "a voter is dead",
-                Of(Voter(1), Voter(2), DeadVoter(3)),
-                Requests(Stays(1), Stays(2), Stays(3), Joins(4)),
-                Wait("cp4 can join when cp3 is healthy")
-            },
+            { "all as wanted", ThreeHealthy, Requests(Stays(1), Stays(2), Stays(3)), new MembershipStep.Nothing() },
+            { "first join", Of(Bootstrap), Requests(Joins(1)), AddLearner(1) },
+            { "two at once: by name", Of(Voter(1)), Requests(Stays(1), Joins(3), Joins(2)), AddLearner(2) },
+            { "a voter is dead", ThirdDead, Requests(Stays(1), Stays(2), Stays(3), Joins(4)), Wait("cp4 can join when cp3 is healthy") },
             {
                 "learner not started",
                 Of(Voter(1), UnstartedLearner(2)),
@@ -51,36 +42,17 @@ public sealed class MembershipPlannerTests
                 Requests(Joins(5)),
                 Wait("2 voters are healthy, 3 are needed")
             },
-            {
-                "learner of a leaving node",
-                Of(Voter(1), Learner(2, 5_000)),
-                Requests(Stays(1), Leaves(2)),
-                new MembershipStep.RemoveStaleLearner(2, "")
-            },
+            { "learner of a leaving node", Of(Voter(1), Learner(2, 5_000)), Requests(Stays(1), Leaves(2)), RemoveLearner(2) },
             { "learner nobody knows", Of(Voter(1), UnstartedLearner(2)), Requests(Stays(1)), Wait("no node has the peer URL") },
             { "no leader", Of(Voter(1, 0), Voter(2, 0), Voter(3, 0)), Requests(Joins(4)), Wait("no leader") },
-            {
-                "no quorum",
-                Of(Voter(1)) with
-                {
-                    IsLinearizable = false,
-                    Problem = "timeout",
-                },
-                Requests(Joins(4)),
-                Wait("no quorum answers: timeout")
-            },
+            { "no quorum", WithoutQuorum("timeout", Voter(1)), Requests(Joins(4)), Wait("no quorum answers: timeout") },
             {
                 "joins and leaves at once",
                 Of(Voter(1)),
                 Requests(Stays(1), Joins(2) with { WantsToLeave = true }),
                 new MembershipStep.Nothing()
             },
-            {
-                "only voter wants to leave, another joins",
-                Of(Voter(1)),
-                Requests(Leaves(1), Joins(2)),
-                new MembershipStep.AddLearner("cp2", PeerUrl(2))
-            },
+            { "only voter wants to leave, another joins", Of(Voter(1)), Requests(Leaves(1), Joins(2)), AddLearner(2) },
         };
 
     public static TheoryData<string, ClusterView, MembershipRequests, object> Leaving =>
@@ -91,51 +63,36 @@ public sealed class MembershipPlannerTests
                 "bootstrap still needed, but not as the leader",
                 Of(Bootstrap, Voter(1, BootstrapId)),
                 Requests(Stays(1)),
-                new MembershipStep.MoveLeader(BootstrapId, 1, "")
+                MoveLeader(BootstrapId, to: 1)
             },
-            {
-                "bootstrap leads",
-                Of(Bootstrap, Voter(1, BootstrapId)),
-                Handover(Stays(1)),
-                new MembershipStep.MoveLeader(BootstrapId, 1, "")
-            },
-            {
-                "bootstrap follows",
-                Of(Voter(BootstrapId), Voter(1)),
-                Handover(Stays(1)),
-                new MembershipStep.RemoveVoter(BootstrapId, "bootstrap", "")
-            },
+            { "bootstrap leads", Of(Bootstrap, Voter(1, BootstrapId)), Handover(Stays(1)), MoveLeader(BootstrapId, to: 1) },
+            { "bootstrap follows", Of(Voter(BootstrapId), Voter(1)), Handover(Stays(1)), RemoveVoter(BootstrapId) },
             { "bootstrap alone", Of(Bootstrap), Handover(Stays(1)), Wait("last voter") },
             { "bootstrap, the other is dead", Of(Bootstrap, DeadVoter(1)), Handover(Stays(1)), Wait("1 voters are healthy, 2 are needed") },
             {
                 "bootstrap goes though a learner starts",
                 Of(Voter(BootstrapId), Voter(1), UnstartedLearner(2)),
                 Handover(Stays(1), Joins(2)),
-                new MembershipStep.RemoveVoter(BootstrapId, "bootstrap", "")
+                RemoveVoter(BootstrapId)
             },
             {
                 "bootstrap goes before the next joins",
                 Of(Voter(BootstrapId), Voter(1)),
                 Handover(Stays(1), Joins(2)),
-                new MembershipStep.RemoveVoter(BootstrapId, "bootstrap", "")
+                RemoveVoter(BootstrapId)
             },
-            {
-                "leaver follows",
-                Of(Voter(1), Voter(2), Voter(3)),
-                Requests(Stays(1), Stays(2), Leaves(3)),
-                new MembershipStep.RemoveVoter(3, "cp3", "")
-            },
+            { "leaver follows", ThreeHealthy, Requests(Stays(1), Stays(2), Leaves(3)), RemoveVoter(3) },
             {
                 "leaver leads: to the newest data",
                 Of(Voter(1), Voter(2, applied: 4_990), Voter(3)),
                 Requests(Leaves(1), Stays(2), Stays(3)),
-                new MembershipStep.MoveLeader(1, 3, "")
+                MoveLeader(1, to: 3)
             },
             {
                 "two leave: leadership to who stays",
                 Of(Voter(1), Voter(2), Voter(3, applied: 4_990)),
                 Requests(Leaves(1), Leaves(2), Stays(3)),
-                new MembershipStep.MoveLeader(1, 3, "")
+                MoveLeader(1, to: 3)
             },
             {
                 "leaver of three, another dead",
@@ -143,47 +100,27 @@ public sealed class MembershipPlannerTests
                 Requests(Stays(1), Stays(2), Leaves(3)),
                 Wait("1 of the other 2 voters are healthy, 2 are needed")
             },
-            {
-                "dead leaver",
-                Of(Voter(1), Voter(2), DeadVoter(3)),
-                Requests(Stays(1), Stays(2), Leaves(3)),
-                new MembershipStep.RemoveVoter(3, "cp3", "")
-            },
-            { "every ControlPlaneNode was deleted", Of(Voter(1), Voter(2), DeadVoter(3)), Requests(), new MembershipStep.Nothing() },
+            { "dead leaver", ThirdDead, Requests(Stays(1), Stays(2), Leaves(3)), RemoveVoter(3) },
+            { "every ControlPlaneNode was deleted", ThirdDead, Requests(), new MembershipStep.Nothing() },
             { "last voter wants to leave", Of(Voter(1)), Requests(Leaves(1)), Wait("last voter") },
         };
 
     public static TheoryData<string, ClusterView, MembershipRequests, object> Moving =>
         new()
         {
-            {
-                "a voter is elsewhere",
-                Of(Voter(1), Voter(2), DeadVoter(3)),
-                Requests(Stays(1), Stays(2), Moves(3, 9)),
-                new MembershipStep.UpdatePeerUrl(3, "cp3", PeerUrl(9))
-            },
-            {
-                "it runs there already",
-                Of(Voter(1), Voter(2), Voter(3)),
-                Requests(Stays(1), Stays(2), Moves(3, 9)),
-                new MembershipStep.UpdatePeerUrl(3, "cp3", PeerUrl(9))
-            },
+            { "a voter is elsewhere", ThirdDead, Requests(Stays(1), Stays(2), Moves(3, 9)), UpdatePeerUrl(3, to: 9) },
+            { "it runs there already", ThreeHealthy, Requests(Stays(1), Stays(2), Moves(3, 9)), UpdatePeerUrl(3, to: 9) },
             {
                 "only the one whose old address is proved silent",
-                Of(Voter(1), Voter(2), Voter(3)),
+                ThreeHealthy,
                 Requests(Stays(1), Moves(2, 8) with { HasUnconfirmedAddress = true }, Moves(3, 9)),
-                new MembershipStep.UpdatePeerUrl(3, "cp3", PeerUrl(9))
+                UpdatePeerUrl(3, to: 9)
             },
-            { "the only voter", Of(Voter(1)), Requests(Moves(1, 9)), new MembershipStep.UpdatePeerUrl(1, "cp1", PeerUrl(9)) },
-            {
-                "before somebody joins",
-                Of(Voter(1), Voter(2), Voter(3)),
-                Requests(Stays(1), Stays(2), Moves(3, 9), Joins(4)),
-                new MembershipStep.UpdatePeerUrl(3, "cp3", PeerUrl(9))
-            },
+            { "the only voter", Of(Voter(1)), Requests(Moves(1, 9)), UpdatePeerUrl(1, to: 9) },
+            { "before somebody joins", ThreeHealthy, Requests(Stays(1), Stays(2), Moves(3, 9), Joins(4)), UpdatePeerUrl(3, to: 9) },
             {
                 "where another's member is",
-                Of(Voter(1), Voter(2), DeadVoter(3)),
+                ThirdDead,
                 Requests(Stays(1), Stays(2), Moves(3, 2)),
                 Wait("which the member list assigns to another member")
             },
@@ -191,35 +128,26 @@ public sealed class MembershipPlannerTests
                 "where a gone node's member is: that one goes",
                 Of(Voter(1), Voter(2), Voter(3), DeadVoter(4)),
                 Requests(Stays(1), Stays(2), Moves(3, 4)),
-                new MembershipStep.RemoveVoter(4, "cp4", "")
+                RemoveVoter(4)
             },
             { "a learner", Of(Voter(1), Learner(2, 10)), Requests(Stays(1), Moves(2, 9)), Wait("entries behind") },
-            {
-                "its data is lost",
-                Of(Voter(1), Voter(2), DeadVoter(3)),
-                Requests(Stays(1), Stays(2), Joins(3) with { PeerUrl = PeerUrl(9) }),
-                new MembershipStep.RemoveVoter(3, "cp3", "")
-            },
+            { "its data is lost", ThirdDead, Requests(Stays(1), Stays(2), Joins(3) with { PeerUrl = PeerUrl(9) }), RemoveVoter(3) },
         };
 
     [Theory]
     [MemberData(nameof(Moving), DisableDiscoveryEnumeration = true)]
     public void Next_ANodeAtAnotherAddress_Step(string name, ClusterView view, MembershipRequests requests, object expected) =>
-        AssertStep(name, (MembershipStep)expected, MembershipPlanner.Next(view, requests, TwoMinutes()));
+        AssertStep(name, (MembershipStep)expected, Next(view, requests, TwoMinutes()));
 
     [Theory]
     [MemberData(nameof(Joining), DisableDiscoveryEnumeration = true)]
     [MemberData(nameof(Leaving), DisableDiscoveryEnumeration = true)]
     public void Next_View_Step(string name, ClusterView view, MembershipRequests requests, object expected) =>
-        AssertStep(name, (MembershipStep)expected, MembershipPlanner.Next(view, requests, Clock()));
+        AssertStep(name, (MembershipStep)expected, Next(view, requests, Clock()));
 
     [Fact]
     public void Next_LearnerDoesNotStartInTime_IsRemoved() =>
-        AssertStep(
-            "stale",
-            new MembershipStep.RemoveStaleLearner(2, ""),
-            MembershipPlanner.Next(Of(Voter(1), UnstartedLearner(2)), Requests(Joins(2)), TwoMinutes())
-        );
+        AssertStep("stale", RemoveLearner(2), Next(Of(Voter(1), UnstartedLearner(2)), Requests(Joins(2)), TwoMinutes()));
 
     /// <summary>etcd 3.4 answers nobody while it reads what it got.</summary>
     [Fact]
@@ -227,11 +155,7 @@ public sealed class MembershipPlannerTests
         AssertStep(
             "reads",
             Wait("has not started yet"),
-            MembershipPlanner.Next(
-                Of(Voter(1), UnstartedLearner(2)),
-                Requests(Joins(2) with { ReceivedBytes = 2_000_000_000 }),
-                TwoMinutes()
-            )
+            Next(Of(Voter(1), UnstartedLearner(2)), Requests(Joins(2) with { ReceivedBytes = 2_000_000_000 }), TwoMinutes())
         );
 
     [Fact]
@@ -239,46 +163,30 @@ public sealed class MembershipPlannerTests
     {
         var view = Of(Voter(1), Learner(2, 10));
 
-        AssertStep("still patient", Wait("behind"), MembershipPlanner.Next(view, Requests(Joins(2)), TwoMinutes()));
-        AssertStep(
-            "given up",
-            new MembershipStep.RemoveStaleLearner(2, ""),
-            MembershipPlanner.Next(view, Requests(Joins(2)), Clock(TimeSpan.FromMinutes(15)))
-        );
+        AssertStep("still patient", Wait("behind"), Next(view, Requests(Joins(2)), TwoMinutes()));
+        AssertStep("given up", RemoveLearner(2), Next(view, Requests(Joins(2)), Clock(TimeSpan.FromMinutes(15))));
     }
 
     [Fact]
     public void Next_LearnerWithoutNode_IsRemovedAfterGrace() =>
-        AssertStep(
-            "nobody's",
-            new MembershipStep.RemoveStaleLearner(2, ""),
-            MembershipPlanner.Next(Of(Voter(1), UnstartedLearner(2)), Requests(Stays(1)), TwoMinutes())
-        );
+        AssertStep("nobody's", RemoveLearner(2), Next(Of(Voter(1), UnstartedLearner(2)), Requests(Stays(1)), TwoMinutes()));
 
     [Fact]
     public void Next_JoinFailedJustNow_AnotherNodeGoesFirst()
     {
         var clock = Clock(failedJoin: PeerUrl(2));
 
-        AssertStep(
-            "other first",
-            new MembershipStep.AddLearner("cp3", PeerUrl(3)),
-            MembershipPlanner.Next(Of(Voter(1)), Requests(Joins(2), Joins(3)), clock)
-        );
-        AssertStep("alone waits", Wait("will retry"), MembershipPlanner.Next(Of(Voter(1)), Requests(Joins(2)), clock));
+        AssertStep("other first", AddLearner(3), Next(Of(Voter(1)), Requests(Joins(2), Joins(3)), clock));
+        AssertStep("alone waits", Wait("will retry"), Next(Of(Voter(1)), Requests(Joins(2)), clock));
     }
 
     [Fact]
     public void Next_DeadVoterWhoseNodeIsGone_IsRemovedAfterGrace()
     {
-        var view = Of(Voter(1), Voter(2), DeadVoter(3));
+        var view = ThirdDead;
 
-        AssertStep("grace", new MembershipStep.Nothing(), MembershipPlanner.Next(view, Requests(Stays(1), Stays(2)), Clock()));
-        AssertStep(
-            "gone",
-            new MembershipStep.RemoveVoter(3, "cp3", ""),
-            MembershipPlanner.Next(view, Requests(Stays(1), Stays(2)), TwoMinutes())
-        );
+        AssertStep("grace", new MembershipStep.Nothing(), Next(view, Requests(Stays(1), Stays(2)), Clock()));
+        AssertStep("gone", RemoveVoter(3), Next(view, Requests(Stays(1), Stays(2)), TwoMinutes()));
     }
 
     /// <summary>
@@ -289,68 +197,55 @@ public sealed class MembershipPlannerTests
         AssertStep(
             "its object comes back",
             new MembershipStep.Nothing(),
-            MembershipPlanner.Next(
-                Of(Voter(1), Voter(2), DeadVoter(3)),
-                Requests(Stays(1), Stays(2)) with
-                {
-                    MayLackNodes = true,
-                },
-                TwoMinutes()
-            )
+            Next(ThirdDead, Requests(Stays(1), Stays(2)) with { MayLackNodes = true }, TwoMinutes())
         );
 
     [Fact]
     public void Next_HealthyVoterWhoseNodeIsGone_Stays() =>
-        AssertStep(
-            "healthy",
-            new MembershipStep.Nothing(),
-            MembershipPlanner.Next(Of(Voter(1), Voter(2), Voter(3)), Requests(Stays(1), Stays(2)), TwoMinutes())
-        );
+        AssertStep("healthy", new MembershipStep.Nothing(), Next(ThreeHealthy, Requests(Stays(1), Stays(2)), TwoMinutes()));
 
     [Fact]
     public void Next_DeadVoterOfPresentNode_IsNeverRemoved() =>
         AssertStep(
             "its node may come back",
             new MembershipStep.Nothing(),
-            MembershipPlanner.Next(Of(Voter(1), Voter(2), DeadVoter(3)), Requests(Stays(1), Stays(2), Stays(3)), TwoMinutes())
+            Next(ThirdDead, Requests(Stays(1), Stays(2), Stays(3)), TwoMinutes())
         );
 
     [Fact]
     public void Next_NodeCameBackWithoutData_OldMemberIsReplaced()
     {
-        var view = Of(Voter(1), Voter(2), DeadVoter(3));
+        var view = ThirdDead;
 
-        AssertStep("grace", Wait("old member"), MembershipPlanner.Next(view, Requests(Stays(1), Stays(2), Joins(3)), Clock()));
-        AssertStep(
-            "replaced",
-            new MembershipStep.RemoveVoter(3, "cp3", ""),
-            MembershipPlanner.Next(view, Requests(Stays(1), Stays(2), Joins(3)), TwoMinutes())
-        );
+        AssertStep("grace", Wait("old member"), Next(view, Requests(Stays(1), Stays(2), Joins(3)), Clock()));
+        AssertStep("replaced", RemoveVoter(3), Next(view, Requests(Stays(1), Stays(2), Joins(3)), TwoMinutes()));
     }
 
     [Fact]
     public void Next_LeaverStillServesTheApi_StaysForAWhile()
     {
-        var view = Of(Voter(1), Voter(2), Voter(3));
+        var view = ThreeHealthy;
         var requests = Requests(Stays(1), Stays(2), Leaves(3) with { StillServes = true });
         var drainingSince = new Dictionary<ulong, DateTimeOffset> { [3] = Start - TimeSpan.FromMinutes(1) };
 
-        AssertStep("drains", Wait("the API server of cp3 must stop before"), MembershipPlanner.Next(view, requests, Clock()));
-        AssertStep(
-            "nobody stops it",
-            new MembershipStep.RemoveVoter(3, "cp3", ""),
-            MembershipPlanner.Next(view, requests, Clock() with { DrainingSince = drainingSince })
-        );
-        AssertStep(
-            "dead",
-            new MembershipStep.RemoveVoter(3, "cp3", ""),
-            MembershipPlanner.Next(Of(Voter(1), Voter(2), DeadVoter(3)), requests, Clock())
-        );
+        AssertStep("drains", Wait("the API server of cp3 must stop before"), Next(view, requests, Clock()));
+        AssertStep("nobody stops it", RemoveVoter(3), Next(view, requests, Clock() with { DrainingSince = drainingSince }));
+        AssertStep("dead", RemoveVoter(3), Next(ThirdDead, requests, Clock()));
     }
 
     private static MemberTimestamps TwoMinutes() => Clock(TimeSpan.FromMinutes(2), TimeSpan.FromMinutes(2));
 
     private static MembershipRequests Handover(params JoinOrLeaveRequest[] nodes) => new(nodes, BootstrapMayGo: true);
+
+    private static MembershipStep.AddLearner AddLearner(ulong id) => new($"cp{id}", PeerUrl(id));
+
+    private static MembershipStep.UpdatePeerUrl UpdatePeerUrl(ulong id, ulong to) => new(id, $"cp{id}", PeerUrl(to));
+
+    private static MembershipStep.MoveLeader MoveLeader(ulong from, ulong to) => new(from, to, "");
+
+    private static MembershipStep.RemoveStaleLearner RemoveLearner(ulong id) => new(id, "");
+
+    private static MembershipStep.RemoveVoter RemoveVoter(ulong id) => new(id, id == BootstrapId ? "bootstrap" : $"cp{id}", "");
 
     private static MembershipStep.Wait Wait(string part) => new(part);
 

@@ -54,12 +54,12 @@ public sealed class MembershipReporterTests
 
     private Task TellAsync(string reason) =>
         _reporter.StatusAsync(
-            Views.Of(Views.Voter(1), Views.Voter(2), Views.DeadVoter(3)),
+            Views.ThirdDead,
             new MembershipStep.Wait(reason),
-            _api.Get(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName),
+            _api.GetControlPlane(),
             [],
             TestContext.Current.CancellationToken
         );
 
-    private string? Pending() => _api.Get(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName).Status?.Etcd?.Pending;
+    private string? Pending() => _api.GetControlPlane().Status?.Etcd?.Pending;
 }

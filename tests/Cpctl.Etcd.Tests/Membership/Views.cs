@@ -12,6 +12,10 @@ internal static class Views
     internal const ulong BootstrapId = 100;
     internal static readonly DateTimeOffset Start = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
+    internal static ClusterView ThreeHealthy => Of(Voter(1), Voter(2), Voter(3));
+
+    internal static ClusterView ThirdDead => Of(Voter(1), Voter(2), DeadVoter(3));
+
     internal static string PeerUrl(ulong id) => $"https://10.0.0.{id}:2380";
 
     internal static ClusterView Of(params ObservedMember[] members) =>
@@ -20,6 +24,13 @@ internal static class Views
             ClusterId = 7,
             IsLinearizable = true,
             Members = members,
+        };
+
+    internal static ClusterView WithoutQuorum(string? problem, params ObservedMember[] members) =>
+        Of(members) with
+        {
+            IsLinearizable = false,
+            Problem = problem,
         };
 
     internal static ObservedMember Voter(ulong id, ulong leader = 1, ulong applied = 5_000, ulong committed = 5_000) =>

@@ -14,11 +14,6 @@ public sealed class ClusterViewTests
     public void HasNoMajority_OfThreeVoters_WhenTooFewAreLeftThatCouldHoldTheSame(string differing, bool expected) =>
         Assert.Equal(
             expected,
-            (
-                Of(Voter(1), Voter(2), Voter(3)) with
-                {
-                    Differing = differing.Split(' ', StringSplitOptions.RemoveEmptyEntries),
-                }
-            ).HasNoMajority
+            (ThreeHealthy with { Differing = differing.Split(' ', StringSplitOptions.RemoveEmptyEntries) }).HasNoMajority
         );
 }

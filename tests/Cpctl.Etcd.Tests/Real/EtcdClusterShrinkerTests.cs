@@ -23,9 +23,7 @@ public sealed class EtcdClusterShrinkerTests
     [Trait("Category", "Long")]
     public async Task Take_UntilClosedUnderWrites_TheOthersNeverServeAgain(string suite, bool oneIsOff)
     {
-        await using var cluster = await TestCluster.StartAsync(suite, "cp1");
-        foreach (var name in new[] { Stays, "cp3" })
-            await cluster.JoinAsync(name, cluster.Client("cp1"));
+        await using var cluster = await TestCluster.OfThreeJoinedAsync(suite);
 
         // Killed, one never hears of any removal: it believes in a cluster of three for ever.
         if (oneIsOff)

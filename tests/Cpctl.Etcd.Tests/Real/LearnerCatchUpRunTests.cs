@@ -49,9 +49,7 @@ public sealed class LearnerCatchUpRunTests
         var node = cluster.Node("cp2");
         Assert.Contains(SecondRun, node.Process.Log, StringComparison.Ordinal);
 
-        await node.Process.TerminateAsync();
-        node.Launch();
-        await cluster.ServingAsync(node);
+        await cluster.RestartAsync("cp2");
 
         Assert.DoesNotContain(SecondRun, node.Process.Log, StringComparison.Ordinal);
     }

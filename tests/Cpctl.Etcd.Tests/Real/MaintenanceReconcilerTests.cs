@@ -21,29 +21,20 @@ public sealed class MaintenanceReconcilerTests
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    private EtcdConsistencyCheckStatus? Comparison =>
-        _kubernetes.Get(ResourceTypes.ControlPlanes, null, "cluster").Status?.Etcd?.Comparison;
+    private EtcdLatencyStatus? Latency => _kubernetes.GetControlPlane().Status?.Etcd?.Latency;
+
+    private EtcdConsistencyCheckStatus? Comparison => _kubernetes.GetControlPlane().Status?.Etcd?.Comparison;
 
     [Fact]
     public async Task Run_OneIsDownWhileTheOthersDiffer_SaysSoUntilAMajorityIsKnown()
     {
         await using var cluster = await TestCluster.OfVotersAsync("testing", 3);
-        _kubernetes.Put(
-            ResourceTypes.ControlPlanes,
-            new ControlPlane
-            {
-                Metadata = new ObjectMeta { Name = "cluster" },
-                Status = Known(cluster),
-            }
-        );
+        _kubernetes.PutControlPlane(cluster.StatusWith("cp1", "cp2", "cp3"));
         await UntilAsync(cluster, "all are compared and equal", found => found is { Compared.Count: 3, Differing.Count: 0 });
         await UntilAsync(
             cluster,
             "the disk of every member is measured",
-            _ =>
-                _kubernetes
-                    .Get(ResourceTypes.ControlPlanes, null, "cluster")
-                    .Status?.Etcd?.Latency?.Members.Count(member => member is { DiskMilliseconds: > 0 }) == 3,
+            _ => Latency?.Members.Count(member => member is { DiskMilliseconds: > 0 }) == 3,
             writes: true
         );
 
@@ -65,14 +56,7 @@ public sealed class MaintenanceReconcilerTests
     public async Task Run_TheLeaderStallsTooBrieflyForAnElection_IsNamedAndLosesItsRole()
     {
         await using var cluster = await TestCluster.OfVotersAsync("testing", 3);
-        _kubernetes.Put(
-            ResourceTypes.ControlPlanes,
-            new ControlPlane
-            {
-                Metadata = new() { Name = "cluster" },
-                Status = Known(cluster),
-            }
-        );
+        _kubernetes.PutControlPlane(cluster.StatusWith("cp1", "cp2", "cp3"));
         var slow = (await cluster.ObserveAsync()).Leader!.Info.Name;
         var id = cluster.Node(slow).Process.Id;
         using var stalls = Process.Start("sh", ["-c", $"while kill -STOP {id}; do sleep 0.4; kill -CONT {id}; sleep 0.08; done"])!;
@@ -82,7 +66,7 @@ public sealed class MaintenanceReconcilerTests
                 cluster,
                 "the leader is named as slow",
                 _ =>
-                    _kubernetes.Get(ResourceTypes.ControlPlanes, null, "cluster").Status?.Etcd?.Latency is { } latency
+                    Latency is { } latency
                     && latency.Members.Any(member => member.Name == slow && member is { IsSlow: true, StallMilliseconds: > 0 }),
                 writes: true
             );
@@ -135,12 +119,7 @@ public sealed class MaintenanceReconcilerTests
             Members = [new() { Name = "cp1", ClientURLs = [url] }],
             Comparison = new() { CheckedAt = checkedAt },
         };
-        var controlPlane = new ControlPlane
-        {
-            Metadata = new() { Name = "cluster" },
-            Status = new() { Etcd = etcd },
-        };
-        _kubernetes.Put(ResourceTypes.ControlPlanes, controlPlane);
+        var controlPlane = _kubernetes.PutControlPlane(etcd);
         var events = new EventRecorder(_kubernetes, "cpctl-operator", null, _time, NullLogger.Instance);
         var reporter = new MaintenanceReporter(_kubernetes, events, NullLogger<MaintenanceReporter>.Instance);
         var round = new MaintenanceReconciler(pool, url, reporter, MaintenanceOptions.Default, _time);
@@ -150,23 +129,6 @@ public sealed class MaintenanceReconcilerTests
             return round.RunAsync(controlPlane, [], Cancellation);
         };
     }
-
-    private static ControlPlaneStatus Known(TestCluster cluster) =>
-        new()
-        {
-            Etcd = new EtcdClusterStatus
-            {
-                Members =
-                [
-                    .. new[] { "cp1", "cp2", "cp3" }.Select(name => new EtcdMemberStatus
-                    {
-                        Name = name,
-                        ClientURLs = [cluster.Node(name).ClientUrl],
-                        PeerURLs = [cluster.Node(name).PeerUrl],
-                    }),
-                ],
-            },
-        };
 
     /// <summary>
     /// Runs maintenance rounds on the current etcd leader's node, one comparison interval apart, until the condition holds.
@@ -194,7 +156,7 @@ public sealed class MaintenanceReconcilerTests
             if (writes)
                 await cluster.Pool.At(leader).PutAsync("round", "1"u8.ToArray(), Cancellation);
             _time.Advance(MaintenanceOptions.Default.CompareRetryInterval);
-            await round.RunAsync(_kubernetes.Get(ResourceTypes.ControlPlanes, null, "cluster"), [], Cancellation);
+            await round.RunAsync(_kubernetes.GetControlPlane(), [], Cancellation);
             return Comparison is { } found && holds(found);
         });
     }

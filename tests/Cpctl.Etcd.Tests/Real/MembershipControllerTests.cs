@@ -21,39 +21,25 @@ public sealed class MembershipControllerTests
         },
     };
 
-    private EtcdClusterStatus? Status => _kubernetes.Get(ResourceTypes.ControlPlanes, null, "cluster").Status?.Etcd;
+    private EtcdClusterStatus? Status => _kubernetes.GetControlPlane().Status?.Etcd;
 
     [Fact]
     public async Task Run_FirstNodeJoinsThenCommits_BootstrapIsRemovedAndStatusTellsIt()
     {
         await using var cluster = await TestCluster.StartAsync("testing");
-        var bootstrap = cluster.Node("bootstrap");
-        _kubernetes.Put(
-            ResourceTypes.ControlPlanes,
-            new ControlPlane
-            {
-                Metadata = new ObjectMeta { Name = "cluster" },
-                Status = Known(bootstrap),
-            }
-        );
+        _kubernetes.PutControlPlane(cluster.StatusWith("bootstrap"));
         PutNode(cluster, wantsToJoin: true, currentRevision: null);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
         var running = RunAsync(cluster, stop.Token);
 
-        await Eventually.TrueAsync("cp1 is in the status", WaitLimit, () =>
-            Task.FromResult(Status!.Members.Any(m => m is { Name: "cp1", IsLearner: true }))
-        );
+        await UntilAsync("cp1 is in the status", () => Status!.Members.Any(m => m is { Name: "cp1", IsLearner: true }));
         await cluster.StartJoinedAsync("cp1", cluster.Client("bootstrap"));
-        await Eventually.TrueAsync("cp1 is a voter", WaitLimit, () =>
-            Task.FromResult(Status!.Members.Any(m => m is { Name: "cp1", IsLearner: false, Healthy: true }))
-        );
+        await UntilAsync("cp1 is a voter", () => Status!.Members.Any(m => m is { Name: "cp1", IsLearner: false, Healthy: true }));
         Assert.Contains(Status!.Members, m => m.Name == "bootstrap");
 
         PutNode(cluster, wantsToJoin: false, currentRevision: 1);
-        await Eventually.TrueAsync("bootstrap is gone", WaitLimit, () =>
-            Task.FromResult(Status!.Members is [{ Name: "cp1", IsLeader: true }])
-        );
-        await Eventually.TrueAsync("every change has an Event", WaitLimit, () => Task.FromResult(_kubernetes.EventReasons.Count() >= 4));
+        await UntilAsync("bootstrap is gone", () => Status!.Members is [{ Name: "cp1", IsLeader: true }]);
+        await UntilAsync("every change has an Event", () => _kubernetes.EventReasons.Count() >= 4);
 
         await stop.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
@@ -70,22 +56,15 @@ public sealed class MembershipControllerTests
     {
         await using var cluster = await TestCluster.OfVotersAsync("testing", 2);
         await WrongContent.PutIntoAsync(cluster, "cp2");
-        _kubernetes.Put(
-            ResourceTypes.ControlPlanes,
-            new ControlPlane
-            {
-                Metadata = new ObjectMeta { Name = "cluster" },
-                Status = Known(cluster.Node("cp1")),
-            }
-        );
+        _kubernetes.PutControlPlane(cluster.StatusWith("cp1"));
         PutNode(cluster, wantsToJoin: false, currentRevision: 1);
         PutNode(cluster, wantsToJoin: false, currentRevision: 1, "cp2");
         PutNode(cluster, wantsToJoin: true, currentRevision: null, "cp3");
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
         var running = RunAsync(cluster, stop.Token);
 
-        await Eventually.TrueAsync("it is said why", WaitLimit, () =>
-            Task.FromResult(Status!.Pending?.Contains("cp1, cp2 hold different keys", StringComparison.Ordinal) == true)
+        await UntilAsync("it is said why", () =>
+            Status!.Pending?.Contains("cp1, cp2 hold different keys", StringComparison.Ordinal) == true
         );
 
         await stop.CancelAsync();
@@ -99,62 +78,27 @@ public sealed class MembershipControllerTests
         await using var cluster = await TestCluster.StartAsync("testing", "cp1");
         var key = cluster.Certificates.Client.Key;
         File.Move(key, key + ".later");
-        _kubernetes.Put(
-            ResourceTypes.ControlPlanes,
-            new ControlPlane
-            {
-                Metadata = new ObjectMeta { Name = "cluster" },
-                Status = Known(cluster.Node("cp1")),
-            }
-        );
+        _kubernetes.PutControlPlane(cluster.StatusWith("cp1"));
         PutNode(cluster, wantsToJoin: false, currentRevision: 1);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
         var running = RunAsync(cluster, stop.Token);
 
         File.Move(key + ".later", key);
-        await Eventually.TrueAsync("the status is complete", WaitLimit, () =>
-            Task.FromResult(Status!.Members is [{ Healthy: true, IsLeader: true }])
-        );
+        await UntilAsync("the status is complete", () => Status!.Members is [{ Healthy: true, IsLeader: true }]);
 
         await stop.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
     }
 
-    private static ControlPlaneStatus Known(TestMember member) =>
-        new()
-        {
-            Etcd = new EtcdClusterStatus
-            {
-                Members =
-                [
-                    new EtcdMemberStatus
-                    {
-                        Name = member.Name,
-                        ClientURLs = [member.ClientUrl],
-                        PeerURLs = [member.PeerUrl],
-                    },
-                ],
-            },
-        };
+    private static Task UntilAsync(string what, Func<bool> holds) => Eventually.TrueAsync(what, WaitLimit, () => Task.FromResult(holds()));
 
     private Task RunAsync(TestCluster cluster, CancellationToken cancellationToken)
     {
+        var time = TimeProvider.System;
         var log = NullLogger<MembershipController>.Instance;
-        var controlPlanes = new Informer<ControlPlane>(
-            _kubernetes,
-            ResourceTypes.ControlPlanes,
-            new InformerOptions(),
-            TimeProvider.System,
-            log
-        );
-        var nodes = new Informer<ControlPlaneNode>(
-            _kubernetes,
-            ResourceTypes.ControlPlaneNodes,
-            new InformerOptions(),
-            TimeProvider.System,
-            log
-        );
-        var events = new EventRecorder(_kubernetes, "cpctl-operator", null, TimeProvider.System, log);
+        var controlPlanes = new Informer<ControlPlane>(_kubernetes, ResourceTypes.ControlPlanes, new InformerOptions(), time, log);
+        var nodes = new Informer<ControlPlaneNode>(_kubernetes, ResourceTypes.ControlPlaneNodes, new InformerOptions(), time, log);
+        var events = new EventRecorder(_kubernetes, "cpctl-operator", null, time, log);
         var controller = new MembershipController(
             _kubernetes.For(MembershipController.Declaration),
             events,
@@ -162,7 +106,7 @@ public sealed class MembershipControllerTests
             nodes,
             () => cluster.Release.Version,
             cluster.Certificates.Client,
-            TimeProvider.System,
+            time,
             log
         );
         return Task.WhenAll(

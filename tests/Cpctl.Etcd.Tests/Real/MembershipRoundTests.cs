@@ -17,14 +17,7 @@ public sealed class MembershipRoundTests
         await using var cluster = await TestCluster.OfVotersAsync("testing", 3);
         var (kubernetes, time, log) = (new FakeKubernetes(), TimeProvider.System, NullLogger.Instance);
         var etcd = new EtcdClusterStatus { Members = [new() { Name = "cp1", ClientURLs = [cluster.Node("cp1").ClientUrl] }] };
-        kubernetes.Put(
-            ResourceTypes.ControlPlanes,
-            new ControlPlane
-            {
-                Metadata = new() { Name = "cluster" },
-                Status = new() { Etcd = etcd },
-            }
-        );
+        kubernetes.PutControlPlane(etcd);
         var events = new EventRecorder(kubernetes, "cpctl-operator", null, time, log);
         var round = new MembershipRound(kubernetes, events, cluster.Pool, MembershipLimits.Default, time, log);
         var victim = (await cluster.ObserveAsync()).Leader!.Info.Name == "cp3" ? "cp2" : "cp3";
@@ -33,13 +26,11 @@ public sealed class MembershipRoundTests
             killed = cluster.Node(victim).Process.KillAsync()
         );
 
-        await round.RunAsync(Stored(), nodes, cluster.Release.Version, TestContext.Current.CancellationToken);
+        await round.RunAsync(kubernetes.GetControlPlane(), nodes, cluster.Release.Version, TestContext.Current.CancellationToken);
         await killed;
 
-        Assert.Equal(victim, Assert.Single(Stored().Status!.Etcd!.Members, member => !member.Healthy).Name);
+        Assert.Equal(victim, Assert.Single(kubernetes.GetControlPlane().Status!.Etcd!.Members, member => !member.Healthy).Name);
         Assert.Equal(3, (await cluster.ObserveAsync()).Members.Count);
-
-        ControlPlane Stored() => kubernetes.Get(ResourceTypes.ControlPlanes, null, "cluster");
 
         ControlPlaneNode Node(string name) =>
             new()
@@ -60,12 +51,7 @@ public sealed class MembershipRoundTests
         var (kubernetes, time, log) = (new FakeKubernetes(), new FakeTimeProvider(), NullLogger.Instance);
         var leader = (await cluster.ObserveAsync()).Leader!.Info;
         var etcd = new EtcdClusterStatus { Members = [new() { Name = leader.Name, ClientURLs = [leader.ClientUrl!] }] };
-        var controlPlane = new ControlPlane
-        {
-            Metadata = new() { Name = "cluster" },
-            Status = new() { Etcd = etcd },
-        };
-        kubernetes.Put(ResourceTypes.ControlPlanes, controlPlane);
+        var controlPlane = kubernetes.PutControlPlane(etcd);
         kubernetes.Refuse = (_, path) =>
             path.Contains("customresourcedefinitions", StringComparison.Ordinal)
                 ? new KubernetesTransportException("no answer", null)

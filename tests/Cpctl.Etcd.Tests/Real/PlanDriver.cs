@@ -32,8 +32,6 @@ internal sealed class PlanDriver(TestCluster cluster, MembershipLimits? limits =
             Request($"cp{node}", joins: node > 1);
     }
 
-    internal void Forget(string name) => _requests.Remove(name);
-
     /// <summary>The steps taken and their times, for measurements.</summary>
     internal List<string> Timeline { get; } = [];
 

@@ -10,6 +10,8 @@ public sealed class ReleaseChangeTests
     private static readonly TimeSpan Soon = TimeSpan.FromSeconds(30);
     private static readonly string[] Names = ["cp1", "cp2", "cp3"];
 
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
     [Fact]
     [Trait("Category", "Long")]
     public async Task Upgrade_MemberByMemberUnderLoad_CanBeTakenBackUntilTheLast()
@@ -42,10 +44,8 @@ public sealed class ReleaseChangeTests
         await writers.StopAsync();
         Assert.Empty(await writers.LostAsync(cluster.Client("cp1")));
         var member = cluster.Client("cp1");
-        var revision = (await member.StatusAsync(TestContext.Current.CancellationToken)).Revision;
-        var hashes = await Task.WhenAll(
-            Names.Select(name => cluster.Client(name).HashAsync(revision, TestContext.Current.CancellationToken))
-        );
+        var revision = (await member.StatusAsync(Cancellation)).Revision;
+        var hashes = await Task.WhenAll(Names.Select(name => cluster.Client(name).HashAsync(revision, Cancellation)));
         Assert.Single(hashes.Select(hash => hash.Hash).Distinct());
 
         // The end: what the rule says is what etcd does. It is asked before: the older etcd that refuses may leave its own version in the
@@ -63,11 +63,8 @@ public sealed class ReleaseChangeTests
 
     private static async Task ChangeAsync(TestCluster cluster, string name, EtcdRelease release)
     {
-        var node = cluster.Node(name);
-        await node.Process.TerminateAsync();
-        node.Release = release;
-        node.Launch();
-        await cluster.ServingAsync(node);
+        cluster.Node(name).Release = release;
+        await cluster.RestartAsync(name);
     }
 
     private static ReleaseVersion WrittenFor(TestCluster cluster, string name) =>

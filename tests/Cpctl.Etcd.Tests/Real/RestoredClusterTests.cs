@@ -5,6 +5,7 @@ using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Launch;
 using Cpctl.Etcd.Restoration;
+using Cpctl.Etcd.Tests.Database;
 using CsCheck;
 
 namespace Cpctl.Etcd.Tests.Real;
@@ -73,9 +74,7 @@ public sealed class RestoredClusterTests
         for (var i = 0; i < 2; i++)
         {
             var written = await member.PutAsync($"again/{i}", "1"u8.ToArray(), Cancellation);
-            await cluster.Node(Name).Process.TerminateAsync();
-            cluster.Node(Name).Launch();
-            await cluster.ServingAsync(cluster.Node(Name));
+            await cluster.RestartAsync(Name);
             Assert.True((await member.StatusAsync(Cancellation)).Revision >= written);
         }
 
@@ -185,28 +184,15 @@ public sealed class RestoredClusterTests
         Assert.Equal(content.Revision + 1, written);
         Assert.True(await member.DeleteAsync(all[1].Key, Cancellation));
         await member.CompactAsync((await member.StatusAsync(Cancellation)).Revision, Cancellation);
-        await cluster.Node(Name).Process.TerminateAsync();
-        cluster.Node(Name).Launch();
-        await cluster.ServingAsync(cluster.Node(Name));
+        await cluster.RestartAsync(Name);
         Assert.Equal(content.Keys - 1, (await member.RangeAsync("/registry/", null, 10_000, 0, Cancellation)).Values.Count);
         foreach (var name in new[] { "cp2", "cp3" })
             await cluster.JoinAsync(name, member);
         await AgreeAsync(cluster);
     }
 
-    private static RestoredDbSummary Restore(TestCluster cluster, string snapshot, string name = Name, RevisionBump? rule = null)
-    {
-        using var file = new FileByteSource(snapshot);
-        var node = cluster.Node(name);
-        return RestoredDirBuilder.Build(
-            file,
-            node.DataDirectory,
-            First(node),
-            rule ?? new RevisionBump(RestoredDirBuilder.Bump),
-            (_, _) => RestoreKeyAction.Keep,
-            Cancellation
-        );
-    }
+    private static RestoredDbSummary Restore(TestCluster cluster, string snapshot, string name = Name, RevisionBump? rule = null) =>
+        cluster.Node(name).Restore(snapshot, First(cluster.Node(name)), rule);
 
     // One id in sixteen begins with a zero, which etcd leaves out of the names of its stores: always one of those.
     private static RestoredMember First(TestMember node) =>
@@ -217,17 +203,8 @@ public sealed class RestoredClusterTests
 
     private static async Task StartAsync(TestCluster cluster, string name = Name)
     {
-        var node = cluster.Node(name);
-        var first = First(node);
-        var identity = MemberIdentity.First(node.Name, node.PeerUrl, epoch: 1, first.Token) with
-        {
-            ClusterId = MemberId.ToText(first.ClusterId),
-            MemberId = MemberId.ToText(first.MemberId),
-            HasStarted = true,
-        };
-        new DataDirectoryValidator(node.DataDirectory).Stamp(identity);
-        node.Launch(identity);
-        await cluster.ServingAsync(node);
+        var first = First(cluster.Node(name));
+        await cluster.StartRestoredAsync(first, epoch: 1);
         var status = await cluster.Client(name).StatusAsync(Cancellation);
         Assert.Equal((first.ClusterId, first.MemberId), (status.ClusterId, status.MemberId));
     }
@@ -284,27 +261,6 @@ public sealed class RestoredClusterTests
         return JsonNode.Parse(inner.Bytes)!["Root"]!;
     }
 
-    private static List<string> Stored(string directory, string bucket)
-    {
-        using var file = new FileByteSource(Path.Combine(directory, "member/snap/db"));
-        var meta = BoltMeta.Read(file);
-        var entries = new BucketEntries(bucket);
-        new BoltWalker(file, meta, entries, new DatabaseDamageCollector(meta.PageSize)).Run(Cancellation);
-        return entries.Found;
-    }
-
-    private sealed class BucketEntries(string bucket) : IBoltVisitor
-    {
-        private bool _isInside;
-
-        public List<string> Found { get; } = [];
-
-        public void Bucket(ReadOnlySpan<byte> name) => _isInside = name.SequenceEqual(Encoding.UTF8.GetBytes(bucket));
-
-        public void Entry(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)
-        {
-            if (_isInside)
-                Found.Add($"{Encoding.UTF8.GetString(key)} {Convert.ToHexString(value)}");
-        }
-    }
+    private static List<string> Stored(string directory, string bucket) =>
+        BucketEntries.Read(directory, bucket).ConvertAll(one => $"{Encoding.UTF8.GetString(one.Key)} {Convert.ToHexString(one.Value)}");
 }

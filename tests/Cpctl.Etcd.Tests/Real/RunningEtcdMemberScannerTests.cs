@@ -68,9 +68,7 @@ public sealed class RunningEtcdMemberScannerTests
     [Fact]
     public async Task Ask_OneOfThreeIsKilled_TheOthersServe()
     {
-        await using var cluster = await TestCluster.StartAsync("testing", "cp1");
-        foreach (var name in new[] { "cp2", "cp3" })
-            await cluster.JoinAsync(name, cluster.Client("cp1"));
+        await using var cluster = await TestCluster.OfThreeJoinedAsync("testing");
         await cluster.Node("cp1").Process.KillAsync();
 
         EndpointObservation[] observations = [];

@@ -33,20 +33,12 @@ public sealed class SetByHandTests
         Assert.True((await cluster.ObserveAsync()).EveryVoterIsHealthy);
     }
 
-    [Fact]
-    public async Task Look_NoDowngrade_IsNone()
+    [Theory]
+    [InlineData("testing")]
+    [InlineData("bookworm")] // etcd before downgrades
+    public async Task Look_NoDowngrade_IsNone(string suite)
     {
-        await using var cluster = await TestCluster.OfVotersAsync("testing", 1);
-
-        Assert.Null(
-            await new EtcdDowngradeDetector(cluster.Pool, TimeProvider.System).ObserveAsync(await cluster.ObserveAsync(), Cancellation)
-        );
-    }
-
-    [Fact]
-    public async Task Look_EtcdBeforeDowngrades_HasNone()
-    {
-        await using var cluster = await TestCluster.OfVotersAsync("bookworm", 1);
+        await using var cluster = await TestCluster.OfVotersAsync(suite, 1);
 
         Assert.Null(
             await new EtcdDowngradeDetector(cluster.Pool, TimeProvider.System).ObserveAsync(await cluster.ObserveAsync(), Cancellation)

@@ -102,10 +102,7 @@ public sealed class StepsOnRealMembersTests
     [InlineData("testing")]
     public async Task Gate_FollowerIsKilled_OthersMayNotRestartUntilItIsBack(string suite)
     {
-        await using var cluster = await TestCluster.StartAsync(suite, "cp1");
-        var driver = new PlanDriver(cluster);
-        driver.RequestVoters(3);
-        await driver.UntilSettledAsync();
+        await using var cluster = await TestCluster.OfVotersAsync(suite, 3);
         var leader = (await cluster.ObserveAsync()).Leader!;
         Assert.True(QuorumRules.MayRestart(await cluster.ObserveAsync(), leader.Id).IsAllowed);
         var victim = leader.Info.Name == "cp3" ? "cp2" : "cp3";
@@ -130,11 +127,7 @@ public sealed class StepsOnRealMembersTests
     [InlineData("testing")]
     public async Task Observe_QuorumIsLost_ListIsRememberedOnly(string suite)
     {
-        await using var cluster = await TestCluster.StartAsync(suite, "cp1");
-        var driver = new PlanDriver(cluster);
-        driver.Request("cp1");
-        driver.Request("cp2", joins: true);
-        await driver.UntilSettledAsync();
+        await using var cluster = await TestCluster.OfVotersAsync(suite, 2);
 
         await cluster.Node("cp2").Process.KillAsync();
         var view = await cluster.ObserveAsync();

@@ -3,6 +3,7 @@ using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Launch;
 using Cpctl.Etcd.Membership;
 using Cpctl.Etcd.Observation;
+using Cpctl.Etcd.Restoration;
 
 namespace Cpctl.Etcd.Tests.Real;
 
@@ -64,6 +65,15 @@ internal sealed class TestCluster : IAsyncDisposable
         return cluster;
     }
 
+    /// <summary>Voters cp1, cp2 and cp3, joined without the membership loop.</summary>
+    internal static async Task<TestCluster> OfThreeJoinedAsync(string suite)
+    {
+        var cluster = await StartAsync(suite, "cp1");
+        await cluster.JoinAsync("cp2", cluster.Client("cp1"));
+        await cluster.JoinAsync("cp3", cluster.Client("cp1"));
+        return cluster;
+    }
+
     /// <summary>Returns the path of a scratch directory that is deleted with the test cluster.</summary>
     internal string Scratch(string name) => Path.Combine(_directory.FullName, name);
 
@@ -72,12 +82,7 @@ internal sealed class TestCluster : IAsyncDisposable
     {
         if (!_members.TryGetValue(name, out var member))
         {
-            member = new TestMember(
-                Directory.CreateDirectory(Path.Combine(_directory.FullName, name)).FullName,
-                name,
-                Release,
-                Certificates
-            )
+            member = new TestMember(Directory.CreateDirectory(Scratch(name)).FullName, name, Release, Certificates)
             {
                 SnapshotCount = _snapshotCount ?? new EtcdSpec().SnapshotCount,
             };
@@ -89,21 +94,39 @@ internal sealed class TestCluster : IAsyncDisposable
 
     internal EtcdMemberClient Client(string name) => Pool.At(Node(name).ClientUrl);
 
+    /// <summary>Returns a status that tells the operator where these members are.</summary>
+    internal EtcdClusterStatus StatusWith(params string[] names) => new() { Members = [.. names.Select(name => Node(name).StatusEntry)] };
+
     internal Task<ClusterView> ObserveAsync() => Observer.ObserveAsync(Endpoints, Cancellation);
 
-    internal Task ServingAsync(TestMember member) => Eventually.TrueAsync($"{member.Name} serves", StartTimeout, async () =>
+    internal Task ServingAsync(TestMember member) => UntilAcceptedAsync($"{member.Name} serves", StartTimeout, async () =>
         {
             Assert.False(member.Process.HasExited, member.Process.Log);
-            try
-            {
-                await Pool.At(member.ClientUrl).ProbeAsync(Cancellation);
-                return true;
-            }
-            catch (EtcdException)
-            {
-                return false;
-            }
+            await Pool.At(member.ClientUrl).ProbeAsync(Cancellation);
         });
+
+    /// <summary>Stops a node's etcd in good order, starts it again and waits until it serves.</summary>
+    internal async Task RestartAsync(string name)
+    {
+        await Node(name).Process.TerminateAsync();
+        Node(name).Launch();
+        await ServingAsync(Node(name));
+    }
+
+    /// <summary>Starts a node's etcd on a restored data directory and waits until it serves.</summary>
+    internal Task StartRestoredAsync(RestoredMember first, long epoch)
+    {
+        var node = Node(first.Name);
+        var identity = MemberIdentity.First(node.Name, node.PeerUrl, epoch, first.Token) with
+        {
+            ClusterId = MemberId.ToText(first.ClusterId),
+            MemberId = MemberId.ToText(first.MemberId),
+            HasStarted = true,
+        };
+        new DataDirectoryValidator(node.DataDirectory).Stamp(identity);
+        node.Launch(identity);
+        return ServingAsync(node);
+    }
 
     /// <summary>Starts a node's etcd as its agent would once its peer URL is in the member list.</summary>
     internal async Task StartJoinedAsync(string name, EtcdMemberClient source)
@@ -125,11 +148,14 @@ internal sealed class TestCluster : IAsyncDisposable
     }
 
     // etcd refuses a change until it has seen every member for some seconds.
-    private static Task PersistAsync(string what, Func<Task> change) => Eventually.TrueAsync(what, ChangeTimeout, async () =>
+    private static Task PersistAsync(string what, Func<Task> change) => UntilAcceptedAsync(what, ChangeTimeout, change);
+
+    private static Task UntilAcceptedAsync(string what, TimeSpan timeout, Func<Task> request) =>
+        Eventually.TrueAsync(what, timeout, async () =>
         {
             try
             {
-                await change();
+                await request();
                 return true;
             }
             catch (EtcdException)

@@ -1,6 +1,8 @@
 using System.Globalization;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Launch;
+using Cpctl.Etcd.Restoration;
 using Cpctl.Etcd.Versions;
 
 namespace Cpctl.Etcd.Tests.Real;
@@ -25,6 +27,14 @@ internal sealed class TestMember(string directory, string name, EtcdRelease rele
     internal string DataDirectory => Path.Combine(directory, "data");
 
     internal string IdentityFile => Path.Combine(directory, "membership.json");
+
+    internal EtcdMemberStatus StatusEntry =>
+        new()
+        {
+            Name = Name,
+            ClientURLs = [ClientUrl],
+            PeerURLs = [PeerUrl],
+        };
 
     /// <summary>Name of the member's certificate in <see cref="Certificates"/>.</summary>
     internal string CertificateName { get; init; } = "member";
@@ -88,6 +98,15 @@ internal sealed class TestMember(string directory, string name, EtcdRelease rele
     {
         identity.Save(IdentityFile);
         return Launch();
+    }
+
+    /// <summary>Builds the data directory from all keys of a snapshot or database file.</summary>
+    internal RestoredDbSummary Restore(string database, RestoredMember first, RevisionBump? rule = null)
+    {
+        using var file = new FileByteSource(database);
+        var bump = rule ?? new RevisionBump(RestoredDirBuilder.Bump);
+        var cancellation = TestContext.Current.CancellationToken;
+        return RestoredDirBuilder.Build(file, DataDirectory, first, bump, (_, _) => RestoreKeyAction.Keep, cancellation);
     }
 
     public async ValueTask DisposeAsync()

@@ -23,7 +23,7 @@ public sealed class WholeLogTests
     [Trait("Category", "Long")]
     public async Task Make_MembersKilledUnderLoad_NoAcknowledgedWriteIsLost(string suite)
     {
-        await using var cluster = await ThreeAsync(suite);
+        await using var cluster = await TestCluster.OfThreeJoinedAsync(suite);
         await using var writers = new Writers(() => [.. Names.Select(cluster.Client)]);
         await writers.MoreAsync(500);
         await Task.WhenAll(Names.Select(name => cluster.Node(name).Process.KillAsync()));
@@ -55,7 +55,7 @@ public sealed class WholeLogTests
     [InlineData("testing")]
     public async Task Make_KilledRightAfterAnAcknowledgement_KeepsTheWriteThatEtcdsOwnWayLoses(string suite)
     {
-        await using var cluster = await ThreeAsync(suite);
+        await using var cluster = await TestCluster.OfThreeJoinedAsync(suite);
         var client = cluster.Client("cp1");
         var last = "";
         for (var i = 0; i < 20; i++)
@@ -94,41 +94,14 @@ public sealed class WholeLogTests
         }
     }
 
-    private static async Task<TestCluster> ThreeAsync(string suite)
-    {
-        var cluster = await TestCluster.StartAsync(suite, "cp1");
-        foreach (var name in Names[1..])
-            await cluster.JoinAsync(name, cluster.Client("cp1"));
-        return cluster;
-    }
-
     private static async Task<EtcdMemberClient> RestoreAsync(TestCluster cluster, string copy, string name)
     {
         await using (var alone = new LoneMember(cluster.Release, copy))
             await alone.ServeAndEndAsync(Cancellation);
         var node = cluster.Node(name);
         var first = new RestoredMember(node.Name, node.PeerUrl, $"another-cluster-{name}");
-        using (var database = new FileByteSource(new DataDirectoryValidator(copy).Database))
-        {
-            RestoredDirBuilder.Build(
-                database,
-                node.DataDirectory,
-                first,
-                new RevisionBump(RestoredDirBuilder.Bump),
-                (_, _) => RestoreKeyAction.Keep,
-                Cancellation
-            );
-        }
-
-        var identity = MemberIdentity.First(node.Name, node.PeerUrl, epoch: 2, first.Token) with
-        {
-            ClusterId = MemberId.ToText(first.ClusterId),
-            MemberId = MemberId.ToText(first.MemberId),
-            HasStarted = true,
-        };
-        new DataDirectoryValidator(node.DataDirectory).Stamp(identity);
-        node.Launch(identity);
-        await cluster.ServingAsync(node);
+        node.Restore(new DataDirectoryValidator(copy).Database, first);
+        await cluster.StartRestoredAsync(first, epoch: 2);
         return cluster.Client(name);
     }
 }

@@ -9,6 +9,7 @@ namespace Cpctl.Etcd.Tests.Restoration;
 public sealed class RestoredDirBuilderTests : IDisposable
 {
     private static readonly RestoredMember Member = new("bootstrap", "https://10.0.0.9:12380", "token");
+    private static readonly KeyEditor KeepAll = (_, _) => RestoreKeyAction.Keep;
     private readonly DirectoryInfo _directory = TemporaryFolder.Create();
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -25,7 +26,7 @@ public sealed class RestoredDirBuilderTests : IDisposable
         source.Delete("/registry/b", 8);
         source.Put("/registry/c", 9, "four");
 
-        var content = Build(source, (_, _) => RestoreKeyAction.Keep);
+        var content = Build(source, KeepAll);
 
         Assert.Equal(new RestoredDbSummary(9, 1009, 2, 0, 0, 0), content);
         var report = Inspect();
@@ -45,14 +46,7 @@ public sealed class RestoredDirBuilderTests : IDisposable
         SnapshotKeyReader.Visit(snapshot, (_, _) => { }, Cancellation);
         var first = snapshot.Present;
 
-        var content = RestoredDirBuilder.Build(
-            snapshot,
-            Target,
-            Member,
-            new RevisionBump(1000),
-            (_, _) => RestoreKeyAction.Keep,
-            Cancellation
-        );
+        var content = Build(snapshot, KeepAll);
 
         Assert.NotNull(first);
         Assert.Same(first, snapshot.Present);
@@ -85,7 +79,7 @@ public sealed class RestoredDirBuilderTests : IDisposable
     [Fact]
     public void Build_EverythingDeletedAfterTheLastWrite_RevisionIsThatOfTheCompaction()
     {
-        var content = Build(new SampleDatabase { CompactRevision = 77 }, (_, _) => RestoreKeyAction.Keep);
+        var content = Build(new SampleDatabase { CompactRevision = 77 }, KeepAll);
 
         Assert.Equal((77, 1077), (content.OldRevision, content.Revision));
     }
@@ -97,7 +91,7 @@ public sealed class RestoredDirBuilderTests : IDisposable
         source.Put("/registry/events/default/x", 5, "event", lease: 12);
         source.Put("/registry/pods/default/x", 6, "pod");
 
-        var content = Build(source, (_, _) => RestoreKeyAction.Keep);
+        var content = Build(source, KeepAll);
 
         Assert.Equal((1, 1), (content.Keys, content.LeasedKeys));
         var report = Inspect();
@@ -115,7 +109,7 @@ public sealed class RestoredDirBuilderTests : IDisposable
         var source = new SampleDatabase { HasModes = true };
         source.Put("/registry/pods/default/x", 6, "pod");
 
-        var content = Build(source, (_, _) => RestoreKeyAction.Keep);
+        var content = Build(source, KeepAll);
 
         Assert.Equal("authentication is enabled, a downgrade to 3.4.0 is enabled", content.LeftOut);
         Assert.Equal(
@@ -152,16 +146,7 @@ public sealed class RestoredDirBuilderTests : IDisposable
         var bytes = source.Build();
         Array.Fill(bytes, (byte)7, SampleDatabase.PageSize * 2, 8);
 
-        Assert.Throws<InvalidDataException>(() =>
-            RestoredDirBuilder.Build(
-                new MemoryBytes(bytes),
-                Target,
-                Member,
-                new RevisionBump(1000),
-                (_, _) => RestoreKeyAction.Keep,
-                Cancellation
-            )
-        );
+        Assert.Throws<InvalidDataException>(() => Build(new MemoryBytes(bytes), KeepAll));
 
         Assert.Empty(_directory.EnumerateFileSystemInfos());
     }
@@ -174,7 +159,7 @@ public sealed class RestoredDirBuilderTests : IDisposable
         var source = new SampleDatabase();
         source.Put("/registry/a", 5, "one");
 
-        Assert.Equal(1, Build(source, (_, _) => RestoreKeyAction.Keep).Keys);
+        Assert.Equal(1, Build(source, KeepAll).Keys);
 
         Assert.Equal(["data"], _directory.EnumerateFileSystemInfos().Select(entry => entry.Name));
         Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute, File.GetUnixFileMode(Target));
@@ -186,15 +171,17 @@ public sealed class RestoredDirBuilderTests : IDisposable
         Directory.CreateDirectory(Target);
         File.WriteAllText(Path.Combine(Target, "data"), "other");
 
-        Assert.Throws<IOException>(() => Build(new SampleDatabase(), (_, _) => RestoreKeyAction.Keep));
+        Assert.Throws<IOException>(() => Build(new SampleDatabase(), KeepAll));
 
         Assert.Equal("other", File.ReadAllText(Path.Combine(Target, "data")));
     }
 
     public void Dispose() => _directory.Delete(recursive: true);
 
-    private RestoredDbSummary Build(SampleDatabase source, KeyEditor edit) =>
-        RestoredDirBuilder.Build(new MemoryBytes(source.Build()), Target, Member, new RevisionBump(1000), edit, Cancellation);
+    private RestoredDbSummary Build(SampleDatabase source, KeyEditor edit) => Build(new MemoryBytes(source.Build()), edit);
+
+    private RestoredDbSummary Build(IByteSource source, KeyEditor edit) =>
+        RestoredDirBuilder.Build(source, Target, Member, new RevisionBump(1000), edit, Cancellation);
 
     private DatabaseReport Inspect()
     {
@@ -206,29 +193,8 @@ public sealed class RestoredDirBuilderTests : IDisposable
 
     private List<string> Values(params string[] keys)
     {
-        using var file = new FileByteSource(Path.Combine(Target, "member/snap/db"));
-        var meta = BoltMeta.Read(file);
-        var values = new StoredValues();
-        new BoltWalker(file, meta, values, new DatabaseDamageCollector(meta.PageSize)).Run(Cancellation);
-        Assert.Equal(keys, values.Found.Select(pair => pair.Key));
-        return [.. values.Found.Select(pair => pair.Value)];
-    }
-
-    private sealed class StoredValues : IBoltVisitor
-    {
-        private bool _isKeys;
-
-        public List<(string Key, string Value)> Found { get; } = [];
-
-        public void Bucket(ReadOnlySpan<byte> name) => _isKeys = name.SequenceEqual("key"u8);
-
-        public void Entry(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)
-        {
-            if (!_isKeys)
-                return;
-
-            var pair = StoredKeyValue.Parse(value);
-            Found.Add((Encoding.UTF8.GetString(pair.Key), Encoding.UTF8.GetString(pair.Value)));
-        }
+        var entries = BucketEntries.Read(Target, "key");
+        Assert.Equal(keys, entries.Select(entry => Encoding.UTF8.GetString(StoredKeyValue.Parse(entry.Value).Key)));
+        return [.. entries.Select(entry => Encoding.UTF8.GetString(StoredKeyValue.Parse(entry.Value).Value))];
     }
 }
