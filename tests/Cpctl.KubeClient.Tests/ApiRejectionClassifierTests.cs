@@ -1,9 +1,6 @@
 using System.Net;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.KubeClient.Access;
-using Cpctl.KubeClient.Http;
 using Cpctl.KubeClient.Tests.Testing;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Cpctl.KubeClient.Tests;
 
@@ -283,11 +280,7 @@ public sealed class ApiRejectionClassifierTests
     public async Task Client_TheServerBehindAnApiServiceIsDown_NamesTheApiService()
     {
         await using var server = new FakeHttpServer(exchange => exchange.RespondAsync(503, "service unavailable\n"));
-        using var client = new KubernetesClient(
-            new ClusterConnectionConfig { Endpoints = [server.Address] },
-            TimeProvider.System,
-            NullLogger.Instance
-        );
+        using var client = TestClient.At(server.Address);
 
         var error = await Assert.ThrowsAsync<KubernetesApiException>(() =>
             client.TryGetAsync(ResourceTypes.ControlPlanes, null, "cluster", Eventually.Within)
@@ -302,11 +295,7 @@ public sealed class ApiRejectionClassifierTests
         const string Message =
             "secrets \\\"revision-4\\\" is forbidden: exceeded quota: none, requested: secrets=1, used: secrets=0, limited: secrets=0";
         await using var server = new FakeHttpServer(exchange => exchange.FailAsync(403, "Forbidden", Message));
-        using var client = new KubernetesClient(
-            new ClusterConnectionConfig { Endpoints = [server.Address] },
-            TimeProvider.System,
-            NullLogger.Instance
-        );
+        using var client = TestClient.At(server.Address);
         var secret = new Secret
         {
             Metadata = new ObjectMeta { Name = "revision-4", Namespace = "cpctl-system" },

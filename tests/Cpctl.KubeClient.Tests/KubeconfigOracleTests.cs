@@ -5,9 +5,7 @@ using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Tests.Testing;
 using Cpctl.KubeClient.Access;
-using Cpctl.KubeClient.Http;
 using Cpctl.KubeClient.Tests.Testing;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Cpctl.KubeClient.Tests;
 
@@ -161,12 +159,7 @@ public sealed class KubeconfigOracleTests : IAsyncDisposable
     {
         // The first TLS handshake of a process can take longer than the default limit on a busy machine.
         var options = new KubernetesClientOptions { ConnectTimeout = TimeSpan.FromSeconds(30) };
-        using var client = new KubernetesClient(
-            ClusterConnectionConfig.FromKubeconfigs(files),
-            TimeProvider.System,
-            NullLogger.Instance,
-            options
-        );
+        using var client = TestClient.Of(ClusterConnectionConfig.FromKubeconfigs(files), options: options);
         await client.GetRawAsync("/readyz", Eventually.Within);
     }
 

@@ -1,8 +1,6 @@
 using Cpctl.Api.Tests.Testing;
 using Cpctl.KubeClient.Access;
-using Cpctl.KubeClient.Http;
 using Cpctl.KubeClient.Tests.Testing;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Cpctl.KubeClient.Tests.Access;
 
@@ -111,29 +109,13 @@ public sealed class ExecPluginTests : IDisposable
     /// <returns>The token that the plugin's client showed to the server.</returns>
     private async Task<string> TokenAsync(string script, string fields = "", TimeProvider? time = null)
     {
-        var token = "";
-        await using var server = FakeHttpServer.WithTls(exchange =>
-        {
-            token = exchange.Headers["Authorization"]["Bearer ".Length..];
-            return exchange.RespondAsync(200, "ok");
-        });
+        await using var server = FakeHttpServer.WithTls(exchange => exchange.RespondAsync(200, "ok"));
         var plugin = _directory.Write("plugin.sh", $"#!/bin/sh\n{script}\n");
         File.SetUnixFileMode(plugin, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
-        var config = _directory.Write(
-            "config",
-            $$"""
-            current-context: c
-            contexts: [{name: c, context: {cluster: c, user: u} }]
-            clusters: [{name: c, cluster: {server: '{{server.Address}}', insecure-skip-tls-verify: true } }]
-            users: [{name: u, user: {exec: {apiVersion: client.authentication.k8s.io/v1, command: ./plugin.sh{{fields}} } } }]
-            """
-        );
-        using var sut = new KubernetesClient(
-            ClusterConnectionConfig.FromKubeconfig(config),
-            time ?? TimeProvider.System,
-            NullLogger.Instance
-        );
+        var user = $"{{exec: {{apiVersion: client.authentication.k8s.io/v1, command: ./plugin.sh{fields} }} }}";
+        var config = _directory.Write("config", TestClient.Kubeconfig(server.Address.AbsoluteUri, user));
+        using var sut = TestClient.Of(ClusterConnectionConfig.FromKubeconfig(config), time);
         await sut.GetRawAsync("/readyz", Eventually.Within);
-        return token;
+        return Assert.Single(server.Requests).Headers["Authorization"]["Bearer ".Length..];
     }
 }

@@ -3,9 +3,7 @@ using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Tests.Testing;
 using Cpctl.KubeClient.Access;
-using Cpctl.KubeClient.Http;
 using Cpctl.KubeClient.Tests.Testing;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Cpctl.KubeClient.Tests.Access;
 
@@ -123,7 +121,7 @@ public sealed class KubeconfigTests : IDisposable
     [Fact]
     public void WithEndpoints_AfterAReload_KeepsThem()
     {
-        var access = Read(Config("https://a", "{token: t}")).WithEndpoints([new Uri("https://b")]);
+        var access = Read("https://a", "{token: t}").WithEndpoints([new Uri("https://b")]);
 
         Assert.Equal(new Uri("https://b"), Assert.Single(access.Reload!().Endpoints));
     }
@@ -132,26 +130,20 @@ public sealed class KubeconfigTests : IDisposable
     [Fact]
     public async Task FromKubeconfig_ActsAsAnotherUser_EveryRequestSaysSo()
     {
-        FakeExchange? seen = null;
-        await using var server = new FakeHttpServer(exchange =>
-        {
-            seen = exchange;
-            return exchange.RespondAsync(200, """{"metadata":{"name":"m"}}""");
-        });
+        await using var server = new FakeHttpServer(exchange => exchange.RespondAsync(200, """{"metadata":{"name":"m"}}"""));
         var access = Read(
-            Config(
-                server.Address.AbsoluteUri,
-                "{token: t, as: jane, as-uid: '7', as-groups: [viewers], as-user-extra: {'example.com/reason': [ticket 5]}}"
-            )
+            server.Address.AbsoluteUri,
+            "{token: t, as: jane, as-uid: '7', as-groups: [viewers], as-user-extra: {'example.com/reason': [ticket 5]}}"
         );
-        using var client = new KubernetesClient(access, TimeProvider.System, NullLogger.Instance);
+        using var client = TestClient.Of(access);
 
         await client.TryGetAsync(ResourceTypes.ConfigMaps, "ns", "m", TestContext.Current.CancellationToken);
 
+        var seen = Assert.Single(server.Requests);
         Assert.Equal(
             ("jane", "7", "viewers", "ticket 5"),
             (
-                seen!.Headers["Impersonate-User"],
+                seen.Headers["Impersonate-User"],
                 seen.Headers["Impersonate-Uid"],
                 seen.Headers["Impersonate-Group"],
                 seen.Headers["Impersonate-Extra-example.com%2Freason"]
@@ -170,7 +162,7 @@ public sealed class KubeconfigTests : IDisposable
     [InlineData("{token: [t]}", "token of user \"u\" is not a single value")]
     public void FromKubeconfig_UserThatKubectlRefuses_IsBadInput(string user, string reason)
     {
-        var error = Assert.Throws<CpctlException>(() => Read(Config("https://a", user)));
+        var error = Assert.Throws<CpctlException>(() => Read("https://a", user));
 
         Assert.Equal(ExitCode.BadInput, error.Code);
         Assert.Contains(reason, error.Why, StringComparison.Ordinal);
@@ -178,17 +170,12 @@ public sealed class KubeconfigTests : IDisposable
 
     [Fact]
     public void ToString_NamesNoSecret() =>
-        Assert.DoesNotContain("secret", Read(Config("https://a", "{token: secret}")).ToString(), StringComparison.Ordinal);
+        Assert.DoesNotContain("secret", Read("https://a", "{token: secret}").ToString(), StringComparison.Ordinal);
 
     [Fact]
     public async Task ExecPlugin_ItsTokenIsUsedUntilItExpires()
     {
-        var tokens = new List<string>();
-        await using var server = FakeHttpServer.WithTls(exchange =>
-        {
-            tokens.Add(exchange.Headers["Authorization"]);
-            return exchange.RespondAsync(200, "ok");
-        });
+        await using var server = FakeHttpServer.WithTls(exchange => exchange.RespondAsync(200, "ok"));
         var time = new StepTime();
         var plugin = _directory.Write(
             "plugin.sh",
@@ -203,7 +190,7 @@ public sealed class KubeconfigTests : IDisposable
         File.SetUnixFileMode(plugin, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
         var user =
             $"{{exec: {{apiVersion: client.authentication.k8s.io/v1beta1, command: ./plugin.sh, args: [tok], env: [{{name: LOG, value: '{_directory.Path}/log'}}]}}}}";
-        using var sut = new KubernetesClient(Read(Config(server.Address.AbsoluteUri, user)), time, NullLogger.Instance);
+        using var sut = TestClient.Of(Read(server.Address.AbsoluteUri, user), time);
 
         await sut.GetRawAsync("/readyz", Eventually.Within);
         time.Jump(TimeSpan.FromSeconds(30));
@@ -211,7 +198,7 @@ public sealed class KubeconfigTests : IDisposable
         time.Jump(TimeSpan.FromSeconds(30));
         await sut.GetRawAsync("/readyz", Eventually.Within);
 
-        Assert.Equal(["Bearer tok-1", "Bearer tok-1", "Bearer tok-2"], tokens);
+        Assert.Equal(["Bearer tok-1", "Bearer tok-1", "Bearer tok-2"], server.Requests.Select(request => request.Headers["Authorization"]));
     }
 
     [Theory]
@@ -220,8 +207,8 @@ public sealed class KubeconfigTests : IDisposable
     [InlineData("/bin/true", "returned no credentials")]
     public async Task ExecPlugin_Fails_IsATransportErrorWithTheHint(string command, string reason)
     {
-        var access = Read(Config("https://127.0.0.1:1", $"{{exec: {{command: {command}, installHint: Install the plugin.}}}}"));
-        using var sut = new KubernetesClient(access, TimeProvider.System, NullLogger.Instance);
+        var access = Read("https://127.0.0.1:1", $"{{exec: {{command: {command}, installHint: Install the plugin.}}}}");
+        using var sut = TestClient.Of(access);
 
         var error = await Assert.ThrowsAsync<KubernetesTransportException>(() => sut.GetRawAsync("/readyz", Eventually.Within));
 
@@ -233,13 +220,7 @@ public sealed class KubeconfigTests : IDisposable
 
     private static string Encode(string text) => Convert.ToBase64String(Encoding.UTF8.GetBytes(text));
 
-    private static string Config(string server, string user) =>
-        $$"""
-            current-context: c
-            contexts: [{name: c, context: {cluster: c, user: u} }]
-            clusters: [{name: c, cluster: {server: '{{server}}', insecure-skip-tls-verify: true } }]
-            users: [{name: u, user: {{user}} }]
-            """;
+    private ClusterConnectionConfig Read(string server, string user) => Read(TestClient.Kubeconfig(server, user));
 
     private ClusterConnectionConfig Read(string text) => ClusterConnectionConfig.FromKubeconfig(_directory.Write("config", text));
 }

@@ -5,13 +5,13 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.KubeClient.Access;
 using Cpctl.KubeClient.Http;
 using Cpctl.KubeClient.Tests.Testing;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Cpctl.KubeClient.Tests.Http;
 
 [Trait("Category", "Unit")]
 public sealed class KubernetesClientTests
 {
+    private const string Widget = "/apis/example.org/v1/widgets/w";
     private const string Map = """{"metadata":{"name":"m","namespace":"ns","resourceVersion":"5"},"data":{"a":"b"}}""";
 
     private readonly ConfigMap _map = new()
@@ -43,17 +43,13 @@ public sealed class KubernetesClientTests
     [MemberData(nameof(Calls))]
     public async Task Calls_AreTheRequestsKubernetesExpects(string call, string method, string path, string contentType)
     {
-        FakeExchange? seen = null;
-        await using var server = new FakeHttpServer(exchange =>
-        {
-            seen = exchange;
-            return exchange.RespondAsync(200, Map);
-        });
-        using var sut = CreateSut(server.Address);
+        await using var server = Serve(Map);
+        using var sut = TestClient.At(server.Address);
 
         await CallAsync(sut, call);
 
-        Assert.Equal((method, path, contentType), (seen!.Method, seen.Path, seen.Headers.GetValueOrDefault("Content-Type", "")));
+        var seen = Assert.Single(server.Requests);
+        Assert.Equal((method, path, contentType), (seen.Method, seen.Path, seen.Headers.GetValueOrDefault("Content-Type", "")));
         Assert.Equal("application/json", seen.Headers["Accept"]);
         Assert.Equal(
             call == "apply" ? "tests/true" : "/",
@@ -64,38 +60,29 @@ public sealed class KubernetesClientTests
     [Fact]
     public async Task DryRun_IsAskedForByEveryWrite_AndInTheBodyOfADeletionThatHasOne()
     {
-        var seen = new List<FakeExchange>();
-        await using var server = new FakeHttpServer(exchange =>
-        {
-            seen.Add(exchange);
-            return exchange.RespondAsync(200, Map);
-        });
+        await using var server = Serve(Map);
         var access = new ClusterConnectionConfig { Endpoints = [server.Address] };
-        using var sut = new KubernetesClient(access, TimeProvider.System, NullLogger.Instance, new() { IsDryRun = true });
+        using var sut = TestClient.Of(access, options: new() { IsDryRun = true });
 
         foreach (var call in (string[])["get", "create", "replace", "status", "approval", "patch", "patch status", "apply", "delete"])
             await CallAsync(sut, call);
-        await sut.DeleteAsync("/apis/example.org/v1/widgets/w", "u-1", Eventually.Within);
+        await sut.DeleteAsync(Widget, "u-1", Eventually.Within);
 
-        Assert.All(seen, one => Assert.Equal(one.Method == "GET" ? null : "All", one.Query.GetValueOrDefault("dryRun")));
-        Assert.Contains("\"dryRun\":[\"All\"]", seen[^1].Body, StringComparison.Ordinal);
+        Assert.All(server.Requests, one => Assert.Equal(one.Method == "GET" ? null : "All", one.Query.GetValueOrDefault("dryRun")));
+        Assert.Contains("\"dryRun\":[\"All\"]", server.Requests.Last().Body, StringComparison.Ordinal);
     }
 
     /// <summary>The whole object is the second choice: that of servers that can't leave anything out.</summary>
     [Fact]
     public async Task Get_MetadataAlone_AsksForNothingElse()
     {
-        string? accepted = null;
-        await using var server = new FakeHttpServer(exchange =>
-        {
-            accepted = exchange.Headers["Accept"];
-            return exchange.RespondAsync(200, Map);
-        });
-        using var sut = CreateSut(server.Address);
+        await using var server = Serve(Map);
+        using var sut = TestClient.At(server.Address);
 
         var widgets = ResourceTypes.Any("example.org", "v1", "widgets", isNamespaced: false);
         Assert.Equal("m", (await sut.TryGetAsync(widgets, null, "w", Eventually.Within))!.Metadata.Name);
 
+        var accepted = Assert.Single(server.Requests).Headers["Accept"];
         Assert.Equal("application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json", accepted);
     }
 
@@ -103,13 +90,8 @@ public sealed class KubernetesClientTests
     [Fact]
     public async Task Delete_OfAnObject_NamesItsUidAndNoGracePeriod()
     {
-        var seen = new List<string>();
-        await using var server = new FakeHttpServer(exchange =>
-        {
-            seen.Add($"{exchange.Method} {exchange.Path} {exchange.Body}");
-            return exchange.RespondAsync(200, Map);
-        });
-        using var sut = CreateSut(server.Address);
+        await using var server = Serve(Map);
+        using var sut = TestClient.At(server.Address);
         var metadata = new ObjectMeta
         {
             Name = "db-0",
@@ -121,30 +103,21 @@ public sealed class KubernetesClientTests
 
         Assert.Equal(
             """DELETE /api/v1/namespaces/ns/pods/db-0 {"propagationPolicy":"Background","preconditions":{"uid":"u-1"}}""",
-            Assert.Single(seen)
+            Assert.Single(server.Requests.Select(one => $"{one.Method} {one.Path} {one.Body}"))
         );
     }
 
     [Fact]
     public async Task Objects_OfAnyKind_AreAppliedAndDeletedByPath()
     {
-        var seen = new List<string>();
         await using var server = new FakeHttpServer(exchange =>
-        {
-            seen.Add($"{exchange.Method} {exchange.Path} {exchange.Query.GetValueOrDefault("force")} {exchange.Body}");
-            return exchange.Method == "GET" ? exchange.FailAsync(404, "NotFound", "not found") : exchange.RespondAsync(200, Map);
-        });
-        using var sut = CreateSut(server.Address);
-
-        Assert.Null(await sut.TryGetAsync("/apis/example.org/v1/widgets/w", Eventually.Within));
-        await sut.ApplyAsync(
-            "/apis/example.org/v1/widgets/w",
-            new JsonObject { ["kind"] = "Widget" },
-            "tests",
-            force: false,
-            Eventually.Within
+            exchange.Method == "GET" ? exchange.FailAsync(404, "NotFound", "not found") : exchange.RespondAsync(200, Map)
         );
-        Assert.True(await sut.DeleteAsync("/apis/example.org/v1/widgets/w", "u-1", Eventually.Within));
+        using var sut = TestClient.At(server.Address);
+
+        Assert.Null(await sut.TryGetAsync(Widget, Eventually.Within));
+        await sut.ApplyAsync(Widget, new JsonObject { ["kind"] = "Widget" }, "tests", force: false, Eventually.Within);
+        Assert.True(await sut.DeleteAsync(Widget, "u-1", Eventually.Within));
 
         Assert.Equal(
             [
@@ -152,20 +125,15 @@ public sealed class KubernetesClientTests
                 """PATCH /apis/example.org/v1/widgets/w false {"kind":"Widget"}""",
                 """DELETE /apis/example.org/v1/widgets/w  {"propagationPolicy":"Background","preconditions":{"uid":"u-1"}}""",
             ],
-            seen
+            server.Requests.Select(one => $"{one.Method} {one.Path} {one.Query.GetValueOrDefault("force")} {one.Body}")
         );
     }
 
     [Fact]
     public async Task List_Options_BecomeTheQuery()
     {
-        FakeExchange? seen = null;
-        await using var server = new FakeHttpServer(exchange =>
-        {
-            seen = exchange;
-            return exchange.RespondAsync(200, $$$"""{"metadata":{"resourceVersion":"9","continue":"c"},"items":[{{{Map}}}]}""");
-        });
-        using var sut = CreateSut(server.Address);
+        await using var server = Serve($$$"""{"metadata":{"resourceVersion":"9","continue":"c"},"items":[{{{Map}}}]}""");
+        using var sut = TestClient.At(server.Address);
 
         var list = await sut.ListAsync(
             ResourceTypes.ConfigMaps,
@@ -179,7 +147,8 @@ public sealed class KubernetesClientTests
             Eventually.Within
         );
 
-        Assert.Equal("/api/v1/configmaps", seen!.Path);
+        var seen = Assert.Single(server.Requests);
+        Assert.Equal("/api/v1/configmaps", seen.Path);
         Assert.Equal(("a in (b,c)", "5", "x=y&z"), (seen.Query["labelSelector"], seen.Query["limit"], seen.Query["continue"]));
         Assert.Equal(("9", "c", "ConfigMap"), (list.Metadata.ResourceVersion, list.Metadata.Continue, list.Items[0].Kind));
     }
@@ -190,7 +159,7 @@ public sealed class KubernetesClientTests
         await using var server = new FakeHttpServer(exchange =>
             exchange.FailAsync(409, "Conflict", "changed meanwhile", "Retry-After: 3\r\n")
         );
-        using var sut = CreateSut(server.Address);
+        using var sut = TestClient.At(server.Address);
 
         var error = await Assert.ThrowsAsync<KubernetesApiException>(() =>
             sut.ReplaceAsync(ResourceTypes.ConfigMaps, _map, Eventually.Within)
@@ -213,7 +182,7 @@ public sealed class KubernetesClientTests
         await using var server = new FakeHttpServer(exchange =>
             Interlocked.Increment(ref requests) < 3 ? exchange.FailAsync(429, "TooManyRequests", message) : exchange.RespondAsync(200, "ok")
         );
-        using var sut = CreateSut(server.Address);
+        using var sut = TestClient.At(server.Address);
 
         var failure = await Record.ExceptionAsync(() => sut.GetRawAsync("/apis/cpctl.dev/v1beta1/controlplanes", Eventually.Within));
 
@@ -224,7 +193,7 @@ public sealed class KubernetesClientTests
     public async Task Errors_WithoutAStatusBody_StillSayWhatTheServerSaid()
     {
         await using var server = new FakeHttpServer(exchange => exchange.RespondAsync(503, "no healthy upstream"));
-        using var sut = CreateSut(server.Address);
+        using var sut = TestClient.At(server.Address);
 
         var error = await Assert.ThrowsAsync<KubernetesApiException>(() => sut.GetRawAsync("/readyz", Eventually.Within));
 
@@ -235,7 +204,7 @@ public sealed class KubernetesClientTests
     public async Task NotFound_IsNullOrFalseWhereAbsenceIsAnAnswer()
     {
         await using var server = new FakeHttpServer(exchange => exchange.FailAsync(404, "NotFound", "no"));
-        using var sut = CreateSut(server.Address);
+        using var sut = TestClient.At(server.Address);
 
         Assert.Null(await sut.TryGetAsync(ResourceTypes.ConfigMaps, "ns", "m", Eventually.Within));
         Assert.False(await sut.DeleteAsync(ResourceTypes.ConfigMaps, "ns", "m", Eventually.Within));
@@ -246,7 +215,7 @@ public sealed class KubernetesClientTests
     public async Task AlreadyExists_IsToldFromConflict()
     {
         await using var server = new FakeHttpServer(exchange => exchange.FailAsync(409, "AlreadyExists", "there"));
-        using var sut = CreateSut(server.Address);
+        using var sut = TestClient.At(server.Address);
 
         Assert.False(await sut.TryCreateAsync(ResourceTypes.ConfigMaps, _map, Eventually.Within));
     }
@@ -254,7 +223,7 @@ public sealed class KubernetesClientTests
     [Fact]
     public async Task Misuse_IsAnArgumentError()
     {
-        using var sut = CreateSut(new Uri("http://127.0.0.1:1"));
+        using var sut = TestClient.At(new Uri("http://127.0.0.1:1"));
 
         await Assert.ThrowsAsync<ArgumentException>(() => sut.TryGetAsync(ResourceTypes.ConfigMaps, null, "m", Eventually.Within));
         await Assert.ThrowsAnyAsync<ArgumentException>(() => sut.TryGetAsync(ResourceTypes.ConfigMaps, "ns", "", Eventually.Within));
@@ -267,7 +236,7 @@ public sealed class KubernetesClientTests
     public async Task Unreachable_IsATransportErrorNamingEveryEndpoint()
     {
         var (first, second) = (FreePort(), FreePort());
-        using var sut = CreateSut(first, second);
+        using var sut = TestClient.At(first, second);
 
         var error = await Assert.ThrowsAsync<KubernetesTransportException>(() => sut.GetRawAsync("/readyz", Eventually.Within));
 
@@ -280,8 +249,8 @@ public sealed class KubernetesClientTests
     public async Task ConnectionRefused_EveryCall_GoesToTheNextEndpoint(string call, string method, string path, string contentType)
     {
         Assert.NotEqual(path, method + contentType);
-        await using var server = new FakeHttpServer(exchange => exchange.RespondAsync(200, Map));
-        using var sut = CreateSut(FreePort(), server.Address);
+        await using var server = Serve(Map);
+        using var sut = TestClient.At(FreePort(), server.Address);
 
         await CallAsync(sut, call);
     }
@@ -289,52 +258,38 @@ public sealed class KubernetesClientTests
     [Fact]
     public async Task ConnectionBrokenAfterTheRequest_IsNotRepeatedElsewhere()
     {
-        var second = 0;
         await using var breaking = new FakeHttpServer(exchange =>
         {
             exchange.Abort();
             return Task.CompletedTask;
         });
-        await using var other = new FakeHttpServer(exchange =>
-        {
-            second++;
-            return exchange.RespondAsync(200, Map);
-        });
-        using var sut = CreateSut(breaking.Address, other.Address);
+        await using var other = Serve(Map);
+        using var sut = TestClient.At(breaking.Address, other.Address);
 
         await Assert.ThrowsAsync<KubernetesTransportException>(() => sut.CreateAsync(ResourceTypes.ConfigMaps, _map, Eventually.Within));
 
-        Assert.Equal(0, second);
+        Assert.Empty(other.Requests);
     }
 
     [Fact]
     public async Task AServerError_IsNotRepeatedElsewhere()
     {
-        var second = 0;
         await using var failing = new FakeHttpServer(exchange => exchange.FailAsync(500, "InternalError", "no"));
-        await using var other = new FakeHttpServer(exchange =>
-        {
-            second++;
-            return exchange.RespondAsync(200, Map);
-        });
-        using var sut = CreateSut(failing.Address, other.Address);
+        await using var other = Serve(Map);
+        using var sut = TestClient.At(failing.Address, other.Address);
 
         await Assert.ThrowsAsync<KubernetesApiException>(() => sut.TryGetAsync(ResourceTypes.ConfigMaps, "ns", "m", Eventually.Within));
 
-        Assert.Equal(0, second);
+        Assert.Empty(other.Requests);
     }
 
     [Fact]
     public async Task NoAnswerInTime_IsATransportErrorAndTheNextEndpointIsPreferredAfterwards()
     {
         await using var hanging = new FakeHttpServer(exchange => exchange.StaySilentAsync());
-        await using var other = new FakeHttpServer(exchange => exchange.RespondAsync(200, Map));
-        using var sut = new KubernetesClient(
-            new ClusterConnectionConfig { Endpoints = [hanging.Address, other.Address] },
-            TimeProvider.System,
-            NullLogger.Instance,
-            new KubernetesClientOptions { RequestTimeout = TimeSpan.FromMilliseconds(300) }
-        );
+        await using var other = Serve(Map);
+        var access = new ClusterConnectionConfig { Endpoints = [hanging.Address, other.Address] };
+        using var sut = TestClient.Of(access, options: new() { RequestTimeout = TimeSpan.FromMilliseconds(300) });
 
         await Assert.ThrowsAsync<KubernetesTransportException>(() =>
             sut.TryGetAsync(ResourceTypes.ConfigMaps, "ns", "m", Eventually.Within)
@@ -346,7 +301,7 @@ public sealed class KubernetesClientTests
     public async Task CancelledByTheCaller_IsACancellation()
     {
         await using var hanging = new FakeHttpServer(exchange => exchange.StaySilentAsync());
-        using var sut = CreateSut(hanging.Address);
+        using var sut = TestClient.At(hanging.Address);
         using var stop = new CancellationTokenSource();
         var call = sut.GetRawAsync("/readyz", stop.Token);
 
@@ -365,7 +320,7 @@ public sealed class KubernetesClientTests
                 """{"type":"ERROR","object":{"kind":"Status","reason":"Expired","message":"too old","code":410}}"""
             );
         });
-        using var sut = CreateSut(server.Address);
+        using var sut = TestClient.At(server.Address);
 
         var error = await Assert.ThrowsAsync<KubernetesApiException>(() => DrainAsync(sut));
 
@@ -382,12 +337,8 @@ public sealed class KubernetesClientTests
             await exchange.WriteLineAsync("""{"type":"BOOKMARK","object":{"metadata":{"resourceVersion":"7"}}}""");
             await exchange.StaySilentAsync();
         });
-        using var sut = new KubernetesClient(
-            new ClusterConnectionConfig { Endpoints = [server.Address] },
-            time,
-            NullLogger.Instance,
-            new KubernetesClientOptions { WatchIdleTimeout = TimeSpan.FromHours(1) }
-        );
+        var access = new ClusterConnectionConfig { Endpoints = [server.Address] };
+        using var sut = TestClient.Of(access, time, new() { WatchIdleTimeout = TimeSpan.FromHours(1) });
         var options = new WatchOptions { Timeout = TimeSpan.FromSeconds(30) };
         await using var events = sut.WatchAsync(ResourceTypes.ConfigMaps, null, options, Eventually.Within)
             .GetAsyncEnumerator(Eventually.Within);
@@ -399,8 +350,7 @@ public sealed class KubernetesClientTests
         Assert.False(await next);
     }
 
-    private static KubernetesClient CreateSut(params Uri[] endpoints) =>
-        new(new ClusterConnectionConfig { Endpoints = endpoints }, TimeProvider.System, NullLogger.Instance);
+    private static FakeHttpServer Serve(string body) => new(exchange => exchange.RespondAsync(200, body));
 
     private static Uri FreePort()
     {
@@ -419,6 +369,7 @@ public sealed class KubernetesClientTests
     {
         var type = ResourceTypes.ConfigMaps;
         var patch = new JsonObject { ["data"] = new JsonObject { ["a"] = "b" } };
+        var manifest = JsonNode.Parse("""{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"m","namespace":"ns"}}""")!.AsObject();
         Assert.True(
             call switch
             {
@@ -429,16 +380,7 @@ public sealed class KubernetesClientTests
                 "approval" => (await client.ReplaceSubresourceAsync(type, _map, "approval", Eventually.Within)).Data!["a"] == "b",
                 "patch" => (await client.MergePatchAsync(type, "ns", "m", patch, Eventually.Within)).Data!["a"] == "b",
                 "patch status" => (await client.MergePatchStatusAsync(type, "ns", "m", patch, Eventually.Within)).Data!["a"] == "b",
-                "apply" => (string?)
-                    (
-                        await client.ApplyAsync(
-                            JsonNode
-                                .Parse("""{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"m","namespace":"ns"}}""")!
-                                .AsObject(),
-                            "tests",
-                            Eventually.Within
-                        )
-                    )["data"]!["a"] == "b",
+                "apply" => (string?)(await client.ApplyAsync(manifest, "tests", Eventually.Within))["data"]!["a"] == "b",
                 _ => await client.DeleteAsync(type, "ns", "m", Eventually.Within),
             }
         );

@@ -5,20 +5,23 @@ using Cpctl.KubeClient.Access;
 using Cpctl.KubeClient.Http;
 using Cpctl.KubeClient.Runtime;
 using Cpctl.KubeClient.Tests.Testing;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Cpctl.KubeClient.Tests.Http;
 
 [Trait("Category", "Unit")]
-public sealed class TlsTests
+public sealed class TlsTests : IDisposable
 {
     private readonly TestCertificates _authority = new();
+    private readonly TempDirectory _directory = new();
+    private readonly StepTime _time = new();
+
+    public void Dispose() => _directory.Dispose();
 
     [Fact]
     public async Task Connect_CertificateForThisAddress_Works()
     {
         await using var server = Serve(_authority.Server(null, IPAddress.Loopback));
-        using var sut = CreateSut(new ClusterConnectionConfig { Endpoints = [server.Address], AuthorityPem = _authority.AuthorityPem });
+        using var sut = TestClient.Of(AccessTo(server));
 
         Assert.Equal("ok", await sut.GetRawAsync("/readyz", Eventually.Within));
     }
@@ -27,7 +30,7 @@ public sealed class TlsTests
     public async Task Connect_CertificateForAnotherName_IsRefused()
     {
         await using var server = Serve(_authority.Server("other.example.org", IPAddress.Parse("10.0.0.1")));
-        using var sut = CreateSut(new ClusterConnectionConfig { Endpoints = [server.Address], AuthorityPem = _authority.AuthorityPem });
+        using var sut = TestClient.Of(AccessTo(server));
 
         await Assert.ThrowsAsync<KubernetesTransportException>(() => sut.GetRawAsync("/readyz", Eventually.Within));
     }
@@ -36,9 +39,9 @@ public sealed class TlsTests
     public async Task Connect_ExpectedNameGiven_IsCheckedInstead()
     {
         await using var server = Serve(_authority.Server("other.example.org", null));
-        var access = new ClusterConnectionConfig { Endpoints = [server.Address], AuthorityPem = _authority.AuthorityPem };
-        using var right = CreateSut(access with { TlsServerName = "other.example.org" });
-        using var wrong = CreateSut(access with { TlsServerName = "another.example.org" });
+        var access = AccessTo(server);
+        using var right = TestClient.Of(access with { TlsServerName = "other.example.org" });
+        using var wrong = TestClient.Of(access with { TlsServerName = "another.example.org" });
 
         Assert.Equal("ok", await right.GetRawAsync("/readyz", Eventually.Within));
         await Assert.ThrowsAsync<KubernetesTransportException>(() => wrong.GetRawAsync("/readyz", Eventually.Within));
@@ -48,7 +51,7 @@ public sealed class TlsTests
     public async Task Connect_CertificateOfAnotherAuthority_IsRefused()
     {
         await using var server = Serve(new TestCertificates().Server(null, IPAddress.Loopback));
-        using var sut = CreateSut(new ClusterConnectionConfig { Endpoints = [server.Address], AuthorityPem = _authority.AuthorityPem });
+        using var sut = TestClient.Of(AccessTo(server));
 
         await Assert.ThrowsAsync<KubernetesTransportException>(() => sut.GetRawAsync("/readyz", Eventually.Within));
     }
@@ -57,13 +60,8 @@ public sealed class TlsTests
     public async Task Connect_SeveralTrustedAuthoritiesOfOneName_AnyWorks()
     {
         await using var server = Serve(_authority.Server(null, IPAddress.Loopback));
-        using var sut = CreateSut(
-            new ClusterConnectionConfig
-            {
-                Endpoints = [server.Address],
-                AuthorityPem = new TestCertificates().AuthorityPem + "\n" + _authority.AuthorityPem,
-            }
-        );
+        var authorities = new TestCertificates().AuthorityPem + "\n" + _authority.AuthorityPem;
+        using var sut = TestClient.Of(AccessTo(server) with { AuthorityPem = authorities });
 
         Assert.Equal("ok", await sut.GetRawAsync("/readyz", Eventually.Within));
     }
@@ -73,15 +71,7 @@ public sealed class TlsTests
     {
         await using var server = Serve(_authority.Server(null, IPAddress.Loopback));
         var (certificate, key) = _authority.Client("agent");
-        using var sut = CreateSut(
-            new ClusterConnectionConfig
-            {
-                Endpoints = [server.Address],
-                AuthorityPem = _authority.AuthorityPem,
-                ClientCertificatePem = certificate,
-                ClientKeyPem = key,
-            }
-        );
+        using var sut = TestClient.Of(AccessTo(server) with { ClientCertificatePem = certificate, ClientKeyPem = key });
 
         await sut.GetRawAsync("/readyz", Eventually.Within);
 
@@ -101,7 +91,7 @@ public sealed class TlsTests
             ClientCertificatePem = certificate ?? own,
             ClientKeyPem = foreignKey ? _authority.Client("other").KeyPem : key,
         };
-        using var sut = CreateSut(access);
+        using var sut = TestClient.Of(access);
 
         var error = await Assert.ThrowsAsync<CpctlException>(() => sut.GetRawAsync("/readyz", Eventually.Within));
 
@@ -111,20 +101,13 @@ public sealed class TlsTests
     [Fact]
     public async Task ClientCertificateFiles_Replaced_TheNewOneIsUsed()
     {
-        using var directory = new TempDirectory();
         await using var server = Serve(_authority.Server(null, IPAddress.Loopback));
-        WriteIdentity(directory, "first");
-        var time = new StepTime();
-        using var sut = new KubernetesClient(
-            ClusterConnectionConfig.FromKubeconfig(WriteKubeconfig(directory, server)),
-            time,
-            NullLogger.Instance
-        );
+        using var sut = FromFiles(server, "first");
         await sut.GetRawAsync("/readyz", Eventually.Within);
         await sut.GetRawAsync("/readyz", Eventually.Within);
 
-        WriteIdentity(directory, "second-and-longer");
-        time.Jump(TimeSpan.FromSeconds(2));
+        WriteIdentity("second-and-longer");
+        _time.Jump(TimeSpan.FromSeconds(2));
         await sut.GetRawAsync("/readyz", Eventually.Within);
 
         Assert.Equal(["CN=first", "CN=second-and-longer"], Shown(server));
@@ -133,23 +116,16 @@ public sealed class TlsTests
     [Fact]
     public async Task ClientCertificateFiles_HalfReplaced_TheOldOneIsUsedUntilTheyFit()
     {
-        using var directory = new TempDirectory();
         await using var server = Serve(_authority.Server(null, IPAddress.Loopback));
-        WriteIdentity(directory, "first");
-        var time = new StepTime();
-        using var sut = new KubernetesClient(
-            ClusterConnectionConfig.FromKubeconfig(WriteKubeconfig(directory, server)),
-            time,
-            NullLogger.Instance
-        );
+        using var sut = FromFiles(server, "first");
         await sut.GetRawAsync("/readyz", Eventually.Within);
 
         var (certificate, key) = _authority.Client("second");
-        directory.Write("client.crt", certificate);
-        time.Jump(TimeSpan.FromSeconds(2));
+        _directory.Write("client.crt", certificate);
+        _time.Jump(TimeSpan.FromSeconds(2));
         await sut.GetRawAsync("/readyz", Eventually.Within);
-        directory.Write("client.key", key);
-        time.Jump(TimeSpan.FromSeconds(2));
+        _directory.Write("client.key", key);
+        _time.Jump(TimeSpan.FromSeconds(2));
         await sut.GetRawAsync("/readyz", Eventually.Within);
 
         Assert.Equal(["CN=first", "CN=second"], Shown(server));
@@ -158,24 +134,17 @@ public sealed class TlsTests
     [Fact]
     public async Task ClientCertificateFiles_StayHalfReplaced_IsANotice()
     {
-        using var directory = new TempDirectory();
         await using var server = Serve(_authority.Server(null, IPAddress.Loopback));
-        WriteIdentity(directory, "first");
-        var time = new StepTime();
-        var failures = new FailureTracker(time);
+        var failures = new FailureTracker(_time);
         FailureTracker.Current = failures;
-        using var sut = new KubernetesClient(
-            ClusterConnectionConfig.FromKubeconfig(WriteKubeconfig(directory, server)),
-            time,
-            NullLogger.Instance
-        );
+        using var sut = FromFiles(server, "first");
         await sut.GetRawAsync("/readyz", Eventually.Within);
 
         var (certificate, _) = _authority.Client("second");
-        directory.Write("client.crt", certificate);
+        _directory.Write("client.crt", certificate);
         for (var request = 0; request < 5; request++)
         {
-            time.Jump(TimeSpan.FromSeconds(10));
+            _time.Jump(TimeSpan.FromSeconds(10));
             await sut.GetRawAsync("/readyz", Eventually.Within);
         }
 
@@ -185,26 +154,17 @@ public sealed class TlsTests
     [Fact]
     public async Task Refused_WithRenewedFiles_TriesOnceMoreAtOnce()
     {
-        using var directory = new TempDirectory();
         var tokens = new List<string>();
         await using var server = FakeHttpServer.WithTls(exchange =>
         {
             tokens.Add(exchange.Headers["Authorization"]);
             return tokens.Count == 1 ? exchange.FailAsync(401, "Unauthorized", "expired") : exchange.RespondAsync(200, "ok");
         });
-        directory.Write("token", "old\n");
-        var config = directory.Write(
-            "config",
-            $$"""
-            current-context: c
-            contexts: [{name: c, context: {cluster: c, user: u} }]
-            clusters: [{name: c, cluster: {server: '{{server.Address}}', insecure-skip-tls-verify: true } }]
-            users: [{name: u, user: {tokenFile: token} }]
-            """
-        );
+        _directory.Write("token", "old\n");
+        var config = _directory.Write("config", TestClient.Kubeconfig(server.Address.AbsoluteUri, "{tokenFile: token}"));
         var access = ClusterConnectionConfig.FromKubeconfig(config);
-        directory.Write("token", "new\n");
-        using var sut = CreateSut(access);
+        _directory.Write("token", "new\n");
+        using var sut = TestClient.Of(access);
 
         Assert.Equal("ok", await sut.GetRawAsync("/readyz", Eventually.Within));
         Assert.Equal(["Bearer old", "Bearer new"], tokens);
@@ -219,19 +179,22 @@ public sealed class TlsTests
     private static FakeHttpServer Serve(System.Security.Cryptography.X509Certificates.X509Certificate2 certificate) =>
         new(exchange => exchange.RespondAsync(200, "ok"), certificate);
 
-    private static KubernetesClient CreateSut(ClusterConnectionConfig access) => new(access, TimeProvider.System, NullLogger.Instance);
+    private ClusterConnectionConfig AccessTo(FakeHttpServer server) =>
+        new() { Endpoints = [server.Address], AuthorityPem = _authority.AuthorityPem };
 
-    private void WriteIdentity(TempDirectory directory, string name)
+    private void WriteIdentity(string name)
     {
         var (certificate, key) = _authority.Client(name);
-        directory.Write("client.crt", certificate);
-        directory.Write("client.key", key);
+        _directory.Write("client.crt", certificate);
+        _directory.Write("client.key", key);
     }
 
-    private string WriteKubeconfig(TempDirectory directory, FakeHttpServer server)
+    /// <summary>Creates a client whose kubeconfig names its certificate files.</summary>
+    private KubernetesClient FromFiles(FakeHttpServer server, string identity)
     {
-        directory.Write("ca.crt", _authority.AuthorityPem);
-        return directory.Write(
+        WriteIdentity(identity);
+        _directory.Write("ca.crt", _authority.AuthorityPem);
+        var config = _directory.Write(
             "config",
             $$"""
             current-context: c
@@ -240,5 +203,6 @@ public sealed class TlsTests
             users: [{name: u, user: {client-certificate: client.crt, client-key: client.key} }]
             """
         );
+        return TestClient.Of(ClusterConnectionConfig.FromKubeconfig(config), _time);
     }
 }

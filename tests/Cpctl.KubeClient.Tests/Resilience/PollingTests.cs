@@ -7,41 +7,26 @@ namespace Cpctl.KubeClient.Tests.Resilience;
 [Trait("Category", "Unit")]
 public sealed class PollingTests
 {
+    private readonly FakeTimeProvider _time = new();
+    private readonly List<string> _said = [];
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    private Polling Sut => new(_time);
+
     [Fact]
     public async Task Until_ConditionHoldsAtOnce_SaysNothing()
     {
-        var said = new List<string>();
-        await CreateSut(new FakeTimeProvider())
-            .UntilAsync(
-                "etcd",
-                TimeSpan.FromSeconds(1),
-                _ => Task.FromResult<string?>(null),
-                said.Add,
-                "look",
-                TestContext.Current.CancellationToken
-            );
-        Assert.Empty(said);
+        await Sut.UntilAsync("etcd", TimeSpan.FromSeconds(1), _ => Task.FromResult<string?>(null), _said.Add, "look", Cancellation);
+        Assert.Empty(_said);
     }
 
     [Fact]
     public async Task Until_NeverHolds_GivesUpWithWhatIsMissing()
     {
-        // Each look takes longer than the limit.
-        var time = new FakeTimeProvider();
+        var check = CheckThatTakes(TimeSpan.FromSeconds(31));
         var error = await Assert.ThrowsAsync<CpctlException>(() =>
-            CreateSut(time)
-                .UntilAsync(
-                    "the temporary etcd",
-                    TimeSpan.FromSeconds(30),
-                    _ =>
-                    {
-                        time.Advance(TimeSpan.FromSeconds(31));
-                        return Task.FromResult<string?>("it does not answer");
-                    },
-                    _ => { },
-                    "look at its log",
-                    TestContext.Current.CancellationToken
-                )
+            Sut.UntilAsync("the temporary etcd", TimeSpan.FromSeconds(30), check, _ => { }, "look at its log", Cancellation)
         );
         Assert.Equal(
             (ExitCode.Failed, "waited 30 s for the temporary etcd", "it does not answer", "look at its log"),
@@ -53,42 +38,37 @@ public sealed class PollingTests
     public async Task Until_HoldsAtTheThirdLook_TellsTwice()
     {
         var looks = 0;
-        var said = new List<string>();
-        var time = new FakeTimeProvider { AutoAdvanceAmount = TimeSpan.Zero };
-        var waiting = CreateSut(time)
-            .UntilAsync(
-                "it",
-                TimeSpan.FromSeconds(30),
-                _ => Task.FromResult(++looks < 3 ? $"look {looks}" : null),
-                said.Add,
-                "",
-                TestContext.Current.CancellationToken
-            );
+        var waiting = Sut.UntilAsync(
+            "it",
+            TimeSpan.FromSeconds(30),
+            _ => Task.FromResult(++looks < 3 ? $"look {looks}" : null),
+            _said.Add,
+            "",
+            Cancellation
+        );
         while (!waiting.IsCompleted)
         {
-            time.Advance(Polling.Interval);
+            _time.Advance(Polling.Interval);
             await Task.Yield();
         }
 
         await waiting;
-        Assert.Equal(["look 1", "look 2"], said);
+        Assert.Equal(["look 1", "look 2"], _said);
     }
 
     [Fact]
     public async Task TryUntil_NeverHolds_ReturnsWhatIsMissing()
     {
-        // Each check takes longer than the limit.
-        var time = new FakeTimeProvider();
-        var missing = await CreateSut(time).TryUntilAsync(TimeSpan.Zero, CheckAsync, report: null, TestContext.Current.CancellationToken);
+        var missing = await Sut.TryUntilAsync(TimeSpan.Zero, CheckThatTakes(TimeSpan.FromSeconds(1)), report: null, Cancellation);
 
         Assert.Equal("it does not answer", missing);
-
-        Task<string?> CheckAsync(CancellationToken _)
-        {
-            time.Advance(TimeSpan.FromSeconds(1));
-            return Task.FromResult<string?>("it does not answer");
-        }
     }
 
-    private static Polling CreateSut(TimeProvider time) => new(time);
+    /// <summary>Returns a check that fails slowly, so that a single one outlasts the limit.</summary>
+    private Func<CancellationToken, Task<string?>> CheckThatTakes(TimeSpan span) =>
+        _ =>
+        {
+            _time.Advance(span);
+            return Task.FromResult<string?>("it does not answer");
+        };
 }

@@ -1,7 +1,5 @@
-using System.Text.Json.Nodes;
+using System.Net;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.KubeClient.Access;
-using Cpctl.KubeClient.Http;
 using Cpctl.KubeClient.Runtime;
 using Cpctl.KubeClient.Tests.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -15,71 +13,43 @@ public sealed class EventRecorderTests
     {
         Metadata = new ObjectMeta { Name = "cluster", Uid = "u1" },
     };
-    private JsonObject? _stored;
+    private readonly FakeKubernetes _api = new();
 
     [Fact]
     public async Task Record_TheSameTwice_CountsUpOneEventInDefault()
     {
-        await using var server = new FakeHttpServer(StoreAsync);
-        using var client = CreateClient(server.Address);
-        var sut = CreateSut(client);
+        var sut = CreateSut();
 
         await sut.RecordAsync(_about, EventSeverity.Warning, "RevisionFailed", "it did not start", Eventually.Within);
         await sut.RecordAsync(_about, EventSeverity.Warning, "RevisionFailed", "it did not start", Eventually.Within);
 
-        Assert.Equal(2, (int)_stored!["count"]!);
-        Assert.Equal("default", (string?)_stored["metadata"]!["namespace"]);
+        var stored = Assert.Single(_api.Events());
+        Assert.Equal(2, (int)stored["count"]!);
+        Assert.Equal("default", (string?)stored["metadata"]!["namespace"]);
         Assert.Equal(
             ("Warning", "RevisionFailed", "ControlPlane"),
-            ((string?)_stored["type"], (string?)_stored["reason"], (string?)_stored["involvedObject"]!["kind"])
+            ((string?)stored["type"], (string?)stored["reason"], (string?)stored["involvedObject"]!["kind"])
         );
-        Assert.Equal("cpctl-operator", (string?)_stored["source"]!["component"]);
+        Assert.Equal("cpctl-operator", (string?)stored["source"]!["component"]);
     }
 
     [Fact]
     public async Task Record_VeryLongMessage_IsCut()
     {
-        await using var server = new FakeHttpServer(StoreAsync);
-        using var client = CreateClient(server.Address);
+        await CreateSut().RecordAsync(_about, EventSeverity.Normal, "Long", new string('x', 5000), Eventually.Within);
 
-        await CreateSut(client).RecordAsync(_about, EventSeverity.Normal, "Long", new string('x', 5000), Eventually.Within);
-
-        Assert.Equal(1024, ((string)_stored!["message"]!).Length);
+        Assert.Equal(1024, ((string)Assert.Single(_api.Events())["message"]!).Length);
     }
 
     [Fact]
     public async Task Record_ServerSaysNo_IsNoError()
     {
-        await using var server = new FakeHttpServer(exchange => exchange.FailAsync(403, "Forbidden", "no"));
-        using var client = CreateClient(server.Address);
+        _api.Refuse = (_, _) => new KubernetesApiException(HttpStatusCode.Forbidden, "Forbidden", "no");
 
-        await CreateSut(client).RecordAsync(_about, EventSeverity.Normal, "Any", "thing", Eventually.Within);
+        await CreateSut().RecordAsync(_about, EventSeverity.Normal, "Any", "thing", Eventually.Within);
 
-        Assert.Null(_stored);
+        Assert.Empty(_api.Events());
     }
 
-    private static KubernetesClient CreateClient(Uri address) =>
-        new(new ClusterConnectionConfig { Endpoints = [address] }, TimeProvider.System, NullLogger.Instance);
-
-    private static EventRecorder CreateSut(KubernetesClient client) =>
-        new(client, "cpctl-operator", "cp1", TimeProvider.System, NullLogger.Instance);
-
-    private async Task StoreAsync(FakeExchange exchange)
-    {
-        var name = (string?)_stored?["metadata"]!["name"];
-        switch (exchange.Method)
-        {
-            case "GET" when name is null || !exchange.Path.EndsWith(name, StringComparison.Ordinal):
-                await exchange.FailAsync(404, "NotFound", "no");
-                return;
-            case "POST":
-                _stored = JsonNode.Parse(exchange.Body)!.AsObject();
-                break;
-            case "PATCH":
-                _stored!["count"] = JsonNode.Parse(exchange.Body)!["count"]!.DeepClone();
-                break;
-        }
-
-        await exchange.RespondAsync(200, _stored!.ToJsonString());
-    }
+    private EventRecorder CreateSut() => new(_api, "cpctl-operator", "cp1", TimeProvider.System, NullLogger.Instance);
 }

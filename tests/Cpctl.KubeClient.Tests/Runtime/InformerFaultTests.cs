@@ -9,9 +9,7 @@ public sealed class InformerFaultTests
     [Fact]
     public async Task Watch_ConnectionCut_ReconnectsAndMissesNothing()
     {
-        await using var informer = new InformerFixture();
-        await informer.StartAsync();
-        await informer.WatchOpenAsync();
+        await using var informer = await InformerFixture.WatchingAsync();
 
         informer.Server.CutConnections();
         informer.Server.Put("a", "1");
@@ -27,14 +25,7 @@ public sealed class InformerFaultTests
         informer.Server.Put("a", "1");
         informer.Server.Put("b", "1");
         var never = TimeSpan.FromDays(1);
-        await informer.StartAsync(
-            new InformerOptions
-            {
-                Namespace = FakeApiServer.Namespace,
-                MinBackoff = never,
-                MaxBackoff = never,
-            }
-        );
+        await informer.StartAsync(WithBackoff(never));
         await informer.WatchOpenAsync();
         await informer.ExpectAsync(WatchEventType.Added, "a", "1");
         await informer.ExpectAsync(WatchEventType.Added, "b", "1");
@@ -54,9 +45,7 @@ public sealed class InformerFaultTests
     [Fact]
     public async Task Watch_AnswersGoneAtOnce_ListsAgain()
     {
-        await using var informer = new InformerFixture();
-        await informer.StartAsync();
-        await informer.WatchOpenAsync();
+        await using var informer = await InformerFixture.WatchingAsync();
         var refused = 0;
         informer.Server.Fault = async exchange =>
         {
@@ -126,9 +115,7 @@ public sealed class InformerFaultTests
     [Fact]
     public async Task Watch_GarbageAndUnknownEvents_DoNotStopIt()
     {
-        await using var informer = new InformerFixture();
-        await informer.StartAsync();
-        await informer.WatchOpenAsync();
+        await using var informer = await InformerFixture.WatchingAsync();
 
         informer.Server.Send("""{"type":"NOVELTY","object":{}}""");
         informer.Server.Send("");
@@ -179,14 +166,7 @@ public sealed class InformerFaultTests
         };
 
         // With waits that last, only the first renewal comes at once.
-        await informer.StartAsync(
-            new InformerOptions
-            {
-                Namespace = FakeApiServer.Namespace,
-                MinBackoff = TimeSpan.FromHours(1),
-                MaxBackoff = TimeSpan.FromHours(1),
-            }
-        );
+        await informer.StartAsync(WithBackoff(TimeSpan.FromHours(1)));
 
         await Eventually.TrueAsync(() => Volatile.Read(ref watches) == 2, "the second watch");
         Assert.Equal(2, Volatile.Read(ref watches));
@@ -202,4 +182,12 @@ public sealed class InformerFaultTests
 
         await informer.ExpectAsync(WatchEventType.Added, "a", "1");
     }
+
+    private static InformerOptions WithBackoff(TimeSpan backoff) =>
+        new()
+        {
+            Namespace = FakeApiServer.Namespace,
+            MinBackoff = backoff,
+            MaxBackoff = backoff,
+        };
 }

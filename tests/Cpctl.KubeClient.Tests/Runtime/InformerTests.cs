@@ -83,9 +83,7 @@ public sealed class InformerTests
     [Fact]
     public async Task Watch_Changes_ArriveInOrderWithThePreviousState()
     {
-        await using var informer = new InformerFixture();
-        await informer.StartAsync();
-        await informer.WatchOpenAsync();
+        await using var informer = await InformerFixture.WatchingAsync();
 
         informer.Server.Put("a", "1");
         informer.Server.Put("a", "2");
@@ -101,9 +99,7 @@ public sealed class InformerTests
     [Fact]
     public async Task Watch_EndsInGoodOrder_ResumesFromTheLastVersion()
     {
-        await using var informer = new InformerFixture();
-        await informer.StartAsync();
-        await informer.WatchOpenAsync();
+        await using var informer = await InformerFixture.WatchingAsync();
         informer.Server.Put("a", "1");
         await informer.ExpectAsync(WatchEventType.Added, "a", "1");
 
@@ -117,9 +113,7 @@ public sealed class InformerTests
     [Fact]
     public async Task Watch_Bookmark_MovesTheVersionOnWithoutAChange()
     {
-        await using var informer = new InformerFixture();
-        await informer.StartAsync();
-        await informer.WatchOpenAsync();
+        await using var informer = await InformerFixture.WatchingAsync();
 
         informer.Server.Bookmark();
         informer.Server.Put("a", "1");

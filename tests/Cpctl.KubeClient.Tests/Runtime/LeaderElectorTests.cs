@@ -223,66 +223,14 @@ public sealed class LeaderElectorTests
     }
 
     [Fact]
-    public void New_PeriodsThatDoNotFit_AreRefused() =>
-        Assert.Throws<ArgumentException>(() =>
-            new LeaderElector(_client, Options("a") with { RenewDeadline = TimeSpan.FromSeconds(20) }, _time, NullLogger.Instance)
-        );
+    public void New_PeriodsThatDoNotFit_AreRefused()
+    {
+        var options = OperatorLease.Options("a") with { RenewDeadline = TimeSpan.FromSeconds(20) };
 
-    private static LeaderElectorOptions Options(string identity) =>
-        new()
-        {
-            Namespace = "cpctl-system",
-            Name = "operator",
-            Identity = identity,
-        };
+        Assert.Throws<ArgumentException>(() => new LeaderElector(_client, options, _time, NullLogger.Instance));
+    }
 
-    private LeaderElector New(string identity) => new(_client, Options(identity), _time, NullLogger.Instance);
+    private LeaderElector New(string identity) => new(_client, OperatorLease.Options(identity), _time, NullLogger.Instance);
 
     private Candidate Start(string identity) => new(New(identity));
-
-    private sealed class Candidate : IAsyncDisposable
-    {
-        private readonly CancellationTokenSource _stop = new();
-        private readonly Task _running;
-        private int _working;
-
-        public Candidate(LeaderElector elector)
-        {
-            Elector = elector;
-            _running = Task.Run(() => elector.RunAsync(WorkAsync, _stop.Token));
-        }
-
-        public LeaderElector Elector { get; }
-
-        /// <summary>
-        /// Whether the leader's work is running. It starts on a pool thread and may lag the fake clock, so timing assertions use
-        /// <see cref="LeaderElector.IsLeader"/>.
-        /// </summary>
-        public bool Leads => Volatile.Read(ref _working) == 1;
-
-        public int Terms { get; private set; }
-
-        public Task LeadsAsync() => Eventually.TrueAsync(() => Leads, "leading");
-
-        public async ValueTask DisposeAsync()
-        {
-            await _stop.CancelAsync();
-            await Assert.ThrowsAnyAsync<OperationCanceledException>(() => _running);
-            _stop.Dispose();
-        }
-
-        private async Task WorkAsync(CancellationToken cancellationToken)
-        {
-            Terms++;
-            Volatile.Write(ref _working, 1);
-            try
-            {
-                await Task.Delay(Timeout.InfiniteTimeSpan, cancellationToken);
-            }
-            finally
-            {
-                Volatile.Write(ref _working, 0);
-            }
-        }
-    }
 }

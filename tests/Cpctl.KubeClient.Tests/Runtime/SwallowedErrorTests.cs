@@ -1,6 +1,4 @@
 using Cpctl.Api.Contract.Resources;
-using Cpctl.KubeClient.Access;
-using Cpctl.KubeClient.Http;
 using Cpctl.KubeClient.Runtime;
 using Cpctl.KubeClient.Tests.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -22,11 +20,7 @@ public sealed class SwallowedErrorTests
     {
         var failures = FailureTracker.Current = new FailureTracker(_time);
         await using var server = new FakeHttpServer(exchange => exchange.FailAsync(status, "Refused", "not this one"));
-        using var client = new KubernetesClient(
-            new ClusterConnectionConfig { Endpoints = [server.Address] },
-            TimeProvider.System,
-            NullLogger.Instance
-        );
+        using var client = TestClient.At(server.Address);
         var recorder = new EventRecorder(client, "cpctl-operator", "cp1", _time, NullLogger.Instance);
         var about = new ControlPlane { Metadata = new ObjectMeta { Name = "cluster" } };
 

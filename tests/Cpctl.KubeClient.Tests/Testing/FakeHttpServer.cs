@@ -34,6 +34,9 @@ internal sealed class FakeHttpServer : IAsyncDisposable
 
     public Uri Address => new($"{(_certificate is null ? "http" : "https")}://127.0.0.1:{Port}");
 
+    /// <summary>Every request in order, recorded before it is answered.</summary>
+    public ConcurrentQueue<FakeExchange> Requests { get; } = new();
+
     /// <summary>Subjects of the client certificates that connections came with, in order.</summary>
     public ConcurrentQueue<string> ClientSubjects { get; } = new();
 
@@ -77,6 +80,7 @@ internal sealed class FakeHttpServer : IAsyncDisposable
             await using var stream = await SecureAsync(client);
             while (await FakeExchange.ReadAsync(stream, client, _stopping.Token) is { } exchange)
             {
+                Requests.Enqueue(exchange);
                 await _handler(exchange);
                 if (!await exchange.FinishAsync())
                     break;

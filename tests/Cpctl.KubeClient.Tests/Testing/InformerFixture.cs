@@ -21,6 +21,15 @@ internal sealed class InformerFixture(Func<ConfigMap, ConfigMap>? transform = nu
 
     public Informer<ConfigMap> Sut { get; private set; } = null!;
 
+    /// <summary>Starts an informer on an empty server and waits until it watches.</summary>
+    public static async Task<InformerFixture> WatchingAsync()
+    {
+        var informer = new InformerFixture();
+        await informer.StartAsync();
+        await informer.WatchOpenAsync();
+        return informer;
+    }
+
     /// <summary>Starts the informer and waits until it is synced.</summary>
     public async Task StartAsync(
         InformerOptions? options = null,
@@ -28,12 +37,8 @@ internal sealed class InformerFixture(Func<ConfigMap, ConfigMap>? transform = nu
         Action<InformerChange<ConfigMap>>? firstHandler = null
     )
     {
-        _client = new KubernetesClient(
-            new ClusterConnectionConfig { Endpoints = [Server.Address] },
-            TimeProvider.System,
-            NullLogger.Instance,
-            new KubernetesClientOptions { WatchIdleTimeout = idle ?? TimeSpan.FromMinutes(2) }
-        );
+        var access = new ClusterConnectionConfig { Endpoints = [Server.Address] };
+        _client = TestClient.Of(access, options: new() { WatchIdleTimeout = idle ?? TimeSpan.FromMinutes(2) });
         Sut = new Informer<ConfigMap>(
             _client,
             ResourceTypes.ConfigMaps,

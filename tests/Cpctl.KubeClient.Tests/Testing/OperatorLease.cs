@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.KubeClient.Runtime;
 
 namespace Cpctl.KubeClient.Tests.Testing;
 
@@ -10,6 +11,14 @@ internal static class OperatorLease
     private const string Name = "operator";
 
     public static Exception Unreachable => new KubernetesTransportException("unreachable", null);
+
+    public static LeaderElectorOptions Options(string identity) =>
+        new()
+        {
+            Namespace = Namespace,
+            Name = Name,
+            Identity = identity,
+        };
 
     public static Lease? Lease(this FakeKubernetes api) => api.Find("leases", Namespace, Name)?.Deserialize(ResourceTypes.Leases.Json);
 
