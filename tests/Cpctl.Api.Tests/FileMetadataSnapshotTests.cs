@@ -1,19 +1,20 @@
 using Cpctl.Api.Contract;
+using Cpctl.Api.Tests.Testing;
 
 namespace Cpctl.Api.Tests;
 
 [Trait("Category", "Unit")]
 public sealed class FileMetadataSnapshotTests : IDisposable
 {
-    private readonly DirectoryInfo _folder = TemporaryFolder.Create();
+    private readonly TempDirectory _folder = new();
 
     public FileMetadataSnapshotTests()
     {
-        File.WriteAllText(At("file"), "one");
-        File.CreateSymbolicLink(At("link"), At("file"));
+        _folder.Write("file", "one");
+        File.CreateSymbolicLink(_folder.At("link"), _folder.At("file"));
     }
 
-    public void Dispose() => _folder.Delete(recursive: true);
+    public void Dispose() => _folder.Dispose();
 
     [Theory]
     [InlineData("file")]
@@ -22,20 +23,18 @@ public sealed class FileMetadataSnapshotTests : IDisposable
     {
         Action[] changes =
         [
-            () => File.WriteAllText(At("file"), "three"),
-            () => File.SetLastWriteTimeUtc(At("file"), DateTime.UnixEpoch),
-            () => File.SetUnixFileMode(At("file"), UnixFileMode.UserRead),
-            () => File.Delete(At("file")),
-            () => File.WriteAllText(At("file"), "back"),
+            () => _folder.Write("file", "three"),
+            () => File.SetLastWriteTimeUtc(_folder.At("file"), DateTime.UnixEpoch),
+            () => File.SetUnixFileMode(_folder.At("file"), UnixFileMode.UserRead),
+            () => File.Delete(_folder.At("file")),
+            () => _folder.Write("file", "back"),
         ];
         foreach (var change in changes)
         {
-            var stamps = new FileMetadataSnapshot([At(name)]);
+            var stamps = new FileMetadataSnapshot([_folder.At(name)]);
             Assert.False(stamps.Changed);
             change();
             Assert.True(stamps.Changed);
         }
     }
-
-    private string At(string name) => Path.Combine(_folder.FullName, name);
 }

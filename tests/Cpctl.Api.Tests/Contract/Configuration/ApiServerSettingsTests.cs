@@ -15,17 +15,11 @@ public sealed class ApiServerSettingsTests
 
     [Fact]
     public void Check_ProviderBesideAnAuthenticationFile_IsAProblem() =>
-        Assert.Equal(
-            "spec.apiServer.oidc",
-            Assert.Single(Problems(new ApiServerSpec { Oidc = Provider, ExtraArgs = Map("authentication-config", "/x") })).Path
-        );
+        Assert.Equal("spec.apiServer.oidc", RefusedField(new() { Oidc = Provider, ExtraArgs = Map("authentication-config", "/x") }));
 
     [Fact]
     public void Check_PrefixOfGroupsThatNobodyHas_IsAProblem() =>
-        Assert.Equal(
-            "spec.apiServer.oidc.groupsPrefix",
-            Assert.Single(Problems(new ApiServerSpec { Oidc = Provider with { GroupsPrefix = "oidc:" } })).Path
-        );
+        Assert.Equal("spec.apiServer.oidc.groupsPrefix", RefusedField(new() { Oidc = Provider with { GroupsPrefix = "oidc:" } }));
 
     [Theory]
     [InlineData("a,b", "c")]
@@ -34,28 +28,17 @@ public sealed class ApiServerSettingsTests
     public void Check_ClaimThatAFlagCannotHold_IsAProblem(string claim, string value) =>
         Assert.StartsWith(
             "spec.apiServer.oidc.requiredClaims",
-            Assert.Single(Problems(new ApiServerSpec { Oidc = Provider with { RequiredClaims = Map(claim, value) } })).Path,
+            RefusedField(new() { Oidc = Provider with { RequiredClaims = Map(claim, value) } }),
             StringComparison.Ordinal
         );
 
     [Fact]
-    public void Check_CertificateThatIsNone_IsAProblem() =>
-        Assert.Equal(
-            "spec.apiServer.oidc.certificateAuthority",
-            Assert
-                .Single(
-                    Problems(
-                        new ApiServerSpec
-                        {
-                            Oidc = Provider with
-                            {
-                                CertificateAuthority = "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n",
-                            },
-                        }
-                    )
-                )
-                .Path
-        );
+    public void Check_CertificateThatIsNone_IsAProblem()
+    {
+        var provider = Provider with { CertificateAuthority = "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n" };
+
+        Assert.Equal("spec.apiServer.oidc.certificateAuthority", RefusedField(new() { Oidc = provider }));
+    }
 
     [Theory]
     [InlineData("oidc-issuer-url", "spec.apiServer.oidc")]
@@ -80,10 +63,9 @@ public sealed class ApiServerSettingsTests
         "spec.apiServer.admissionConfiguration.plugins[0].path"
     )]
     public void Check_AdmissionConfigurationThatCannotWork_IsAProblem(string configuration, string path) =>
-        Assert.Equal(
-            path,
-            Assert.Single(Problems(new ApiServerSpec { AdmissionConfiguration = JsonNode.Parse(configuration)!.AsObject() })).Path
-        );
+        Assert.Equal(path, RefusedField(new() { AdmissionConfiguration = JsonNode.Parse(configuration)!.AsObject() }));
+
+    private static string RefusedField(ApiServerSpec server) => Assert.Single(Problems(server)).Path;
 
     private static IReadOnlyList<ConfigProblem> Problems(ApiServerSpec server) =>
         ControlPlaneRules.Check(new ControlPlaneSpec { Version = "v1.20.2", ApiServer = server });

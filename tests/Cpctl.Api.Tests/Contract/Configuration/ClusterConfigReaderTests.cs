@@ -8,6 +8,7 @@ namespace Cpctl.Api.Tests.Contract.Configuration;
 public sealed class ClusterConfigReaderTests
 {
     private const string Head = "apiVersion: cpctl.dev/v1beta1\nkind: ControlPlane\nmetadata:\n  name: cluster\nspec:\n";
+    private const int FirstLineOfSpec = 6;
 
     [Fact]
     public void Read_SmallestFile_FillsInDefaults()
@@ -76,174 +77,141 @@ public sealed class ClusterConfigReaderTests
         Assert.Equal("100ms", result.Value!.Spec.Etcd.HeartbeatInterval);
     }
 
-    // Each row: lines under spec, then path, line and column (in the whole file), and words of the message.
+    // Each row: a line under spec, then path, column, and words of the message.
     [Theory]
-    [InlineData("  podSubnet: 10.0.0.0/8", "spec.podSubnet", 6, 3, "is not a field")]
-    [InlineData("  networking: {podsubnet: 10.0.0.0/16}", "spec.networking.podsubnet", 6, 16, "Did you mean podSubnet?")]
-    [InlineData("  etcd: {snapshotCount: many}", "spec.etcd.snapshotCount", 6, 25, "an integer from 100 to 1000000")]
-    [InlineData("  etcd: {snapshotCount: 1}", "spec.etcd.snapshotCount", 6, 25, "out of range")]
-    [InlineData("  etcd: {quotaBackendBytes: 1.5}", "spec.etcd.quotaBackendBytes", 6, 29, "the number 1.5")]
-    [InlineData("  etcd: {snapshotCount: 3000000000}", "spec.etcd.snapshotCount", 6, 25, "out of range")]
-    [InlineData("  etcd: [1]", "spec.etcd", 6, 9, "is a list")]
-    [InlineData("  etcd: {version: 3.5}", "spec.etcd.version", 6, 19, "Write 3.5.x")]
-    [InlineData("  etcd: {version: 3.3.10}", "spec.etcd.version", 6, 19, "etcd 3.4 to 3.7")]
-    [InlineData("  rollout: {paused: yes}", "spec.rollout.paused", 6, 21, "true or false")]
-    [InlineData("  encryption: {provider: aescbc}", "spec.encryption.provider", 6, 26, "one of secretbox, aesgcm")]
-    [InlineData("  certificates: {keyAlgorithm: ECDSA-P25}", "spec.certificates.keyAlgorithm", 6, 32, "Did you mean ECDSA-P256?")]
-    [InlineData("  rollout: {verifyTimeout: 5 minutes}", "spec.rollout.verifyTimeout", 6, 28, "a duration such as")]
-    [InlineData("  controlPlaneEndpoint: api.example.org", "spec.controlPlaneEndpoint", 6, 25, "host:port")]
-    [InlineData("  controlPlaneEndpoint: api.example.org:66000", "spec.controlPlaneEndpoint", 6, 25, "1 to 65535")]
-    [InlineData("  controlPlaneEndpoint: 10.0.0.300:6443", "spec.controlPlaneEndpoint", 6, 25, "not an IPv4 address")]
-    [InlineData("  controlPlaneEndpoint: 10.96.1.1:6443", "spec.controlPlaneEndpoint", 6, 25, "service subnet")]
-    [InlineData("  certSANs: [ok.example.org, 'a b']", "spec.certSANs[1]", 6, 30, "a DNS name or an IP address")]
-    [InlineData("  certSANs: [a.example.org, A.example.org]", "spec.certSANs[1]", 6, 29, "twice")]
-    [InlineData("  networking: {podSubnet: 10.0.0.1/16}", "spec.networking.podSubnet", 6, 27, "Did you mean 10.0.0.0/16?")]
-    [InlineData("  networking: {podSubnet: 10.0.0.0/40}", "spec.networking.podSubnet", 6, 27, "not an address range")]
-    [InlineData("  networking: {podSubnet: 10.0.0.0/25}", "spec.networking.podSubnet", 6, 27, "too small")]
-    [InlineData("  virtualIP: {address: 10.0.0}", "spec.virtualIP.address", 6, 24, "not an IP address")]
-    [InlineData("  virtualIP: {address: '10.0.0.1,10.0.0.2'}", "spec.virtualIP.address", 6, 24, "two addresses of one family")]
-    [InlineData("  virtualIP: {address: 'fe80::1'}", "spec.virtualIP.address", 6, 24, "link-local")]
-    [InlineData("  virtualIP: {address: 10.96.0.9}", "spec.virtualIP.address", 6, 24, "inside the cluster's own range 10.96.0.0/12")]
-    [InlineData("  networking: {podSubnet: 10.100.0.0/16}", "spec.networking.serviceSubnet", 6, 3, "overlaps spec.networking.podSubnet")]
-    [InlineData("  networking: {serviceSubnet: 12.0.0.0/8}", "spec.networking.serviceSubnet", 6, 31, "too large")]
-    [InlineData("  networking: {serviceSubnet: 10.0.0.0/29}", "spec.networking.serviceSubnet", 6, 31, "too small")]
-    [InlineData("  networking: {podSubnet: 127.0.0.0/16}", "spec.networking.podSubnet", 6, 27, "loopback")]
-    [InlineData("  networking: {podSubnet: 'fd00::/56'}", "spec.networking.serviceSubnet", 6, 3, "other address families")]
-    [InlineData("  etcd: {electionTimeout: 400ms}", "spec.etcd.electionTimeout", 6, 27, "at least 500ms")]
-    [InlineData("  etcd: {electionTimeout: 2m}", "spec.etcd.electionTimeout", 6, 27, "above 50s")]
-    [InlineData("  etcd: {heartbeatInterval: 100.5ms}", "spec.etcd.heartbeatInterval", 6, 29, "whole milliseconds")]
-    [InlineData("  certificates: {leafValidity: 100000h}", "spec.certificates.leafValidity", 6, 32, "longer than authorityValidity")]
-    [InlineData("  certificates: {renewBefore: 8000h}", "spec.certificates.renewBefore", 6, 31, "half of leafValidity")]
-    [InlineData("  certificates: {rotateEvery: {etcd: 5s}}", "spec.certificates.rotateEvery.etcd", 6, 38, "from 1m to")]
-    [InlineData(
-        "  certificates: {rotateEvery: {serviceAccount: 1h}}",
-        "spec.certificates.rotateEvery.serviceAccount",
-        6,
-        48,
-        "from 25h to"
-    )]
-    [InlineData("  certificates: {leafValidity: 99999999999h}", "spec.certificates.leafValidity", 6, 32, "not a usable duration")]
+    [InlineData("  podSubnet: 10.0.0.0/8", "spec.podSubnet", 3, "is not a field")]
+    [InlineData("  networking: {podsubnet: 10.0.0.0/16}", "spec.networking.podsubnet", 16, "Did you mean podSubnet?")]
+    [InlineData("  etcd: {snapshotCount: many}", "spec.etcd.snapshotCount", 25, "an integer from 100 to 1000000")]
+    [InlineData("  etcd: {snapshotCount: 1}", "spec.etcd.snapshotCount", 25, "out of range")]
+    [InlineData("  etcd: {quotaBackendBytes: 1.5}", "spec.etcd.quotaBackendBytes", 29, "the number 1.5")]
+    [InlineData("  etcd: {snapshotCount: 3000000000}", "spec.etcd.snapshotCount", 25, "out of range")]
+    [InlineData("  etcd: [1]", "spec.etcd", 9, "is a list")]
+    [InlineData("  etcd: {version: 3.5}", "spec.etcd.version", 19, "Write 3.5.x")]
+    [InlineData("  etcd: {version: 3.3.10}", "spec.etcd.version", 19, "etcd 3.4 to 3.7")]
+    [InlineData("  rollout: {paused: yes}", "spec.rollout.paused", 21, "true or false")]
+    [InlineData("  encryption: {provider: aescbc}", "spec.encryption.provider", 26, "one of secretbox, aesgcm")]
+    [InlineData("  certificates: {keyAlgorithm: ECDSA-P25}", "spec.certificates.keyAlgorithm", 32, "Did you mean ECDSA-P256?")]
+    [InlineData("  rollout: {verifyTimeout: 5 minutes}", "spec.rollout.verifyTimeout", 28, "a duration such as")]
+    [InlineData("  controlPlaneEndpoint: api.example.org", "spec.controlPlaneEndpoint", 25, "host:port")]
+    [InlineData("  controlPlaneEndpoint: api.example.org:66000", "spec.controlPlaneEndpoint", 25, "1 to 65535")]
+    [InlineData("  controlPlaneEndpoint: 10.0.0.300:6443", "spec.controlPlaneEndpoint", 25, "not an IPv4 address")]
+    [InlineData("  controlPlaneEndpoint: 10.96.1.1:6443", "spec.controlPlaneEndpoint", 25, "service subnet")]
+    [InlineData("  certSANs: [ok.example.org, 'a b']", "spec.certSANs[1]", 30, "a DNS name or an IP address")]
+    [InlineData("  certSANs: [a.example.org, A.example.org]", "spec.certSANs[1]", 29, "twice")]
+    [InlineData("  networking: {podSubnet: 10.0.0.1/16}", "spec.networking.podSubnet", 27, "Did you mean 10.0.0.0/16?")]
+    [InlineData("  networking: {podSubnet: 10.0.0.0/40}", "spec.networking.podSubnet", 27, "not an address range")]
+    [InlineData("  networking: {podSubnet: 10.0.0.0/25}", "spec.networking.podSubnet", 27, "too small")]
+    [InlineData("  virtualIP: {address: 10.0.0}", "spec.virtualIP.address", 24, "not an IP address")]
+    [InlineData("  virtualIP: {address: '10.0.0.1,10.0.0.2'}", "spec.virtualIP.address", 24, "two addresses of one family")]
+    [InlineData("  virtualIP: {address: 'fe80::1'}", "spec.virtualIP.address", 24, "link-local")]
+    [InlineData("  virtualIP: {address: 10.96.0.9}", "spec.virtualIP.address", 24, "inside the cluster's own range 10.96.0.0/12")]
+    [InlineData("  networking: {podSubnet: 10.100.0.0/16}", "spec.networking.serviceSubnet", 3, "overlaps spec.networking.podSubnet")]
+    [InlineData("  networking: {serviceSubnet: 12.0.0.0/8}", "spec.networking.serviceSubnet", 31, "too large")]
+    [InlineData("  networking: {serviceSubnet: 10.0.0.0/29}", "spec.networking.serviceSubnet", 31, "too small")]
+    [InlineData("  networking: {podSubnet: 127.0.0.0/16}", "spec.networking.podSubnet", 27, "loopback")]
+    [InlineData("  networking: {podSubnet: 'fd00::/56'}", "spec.networking.serviceSubnet", 3, "other address families")]
+    [InlineData("  etcd: {electionTimeout: 400ms}", "spec.etcd.electionTimeout", 27, "at least 500ms")]
+    [InlineData("  etcd: {electionTimeout: 2m}", "spec.etcd.electionTimeout", 27, "above 50s")]
+    [InlineData("  etcd: {heartbeatInterval: 100.5ms}", "spec.etcd.heartbeatInterval", 29, "whole milliseconds")]
+    [InlineData("  certificates: {leafValidity: 100000h}", "spec.certificates.leafValidity", 32, "longer than authorityValidity")]
+    [InlineData("  certificates: {renewBefore: 8000h}", "spec.certificates.renewBefore", 31, "half of leafValidity")]
+    [InlineData("  certificates: {rotateEvery: {etcd: 5s}}", "spec.certificates.rotateEvery.etcd", 38, "from 1m to")]
+    [InlineData("  certificates: {rotateEvery: {serviceAccount: 1h}}", "spec.certificates.rotateEvery.serviceAccount", 48, "from 25h to")]
+    [InlineData("  certificates: {leafValidity: 99999999999h}", "spec.certificates.leafValidity", 32, "not a usable duration")]
     [InlineData(
         "  updates: {source: 'https://r.example/i', publicKeys: [RWSknsp4FkvhB3883oWjgvEhztGO1mfQnYXXbIH2vr1WZhqfrEkFkCyC], soakDuration: 9999h}",
         "spec.updates.soakDuration",
-        6,
         130,
         "from 0s to"
     )]
-    [InlineData("  rollout: {minReadySeconds: 200}", "spec.rollout.minReadySeconds", 6, 30, "verifyTimeout")]
+    [InlineData("  rollout: {minReadySeconds: 200}", "spec.rollout.minReadySeconds", 30, "verifyTimeout")]
     [InlineData(
         "  apiServer: {disableAdmissionPlugins: [NodeRestriction]}",
         "spec.apiServer.disableAdmissionPlugins[0]",
-        6,
         41,
         "can't be disabled"
     )]
-    [InlineData("  apiServer: {featureGates: {A: 'true'}}", "spec.apiServer.featureGates.A", 6, 33, "true or false")]
-    [InlineData("  apiServer: {extraArgs: {--v: '4'}}", "spec.apiServer.extraArgs.--v", 6, 32, "Write v:")]
-    [InlineData("  apiServer: {extraArgs: {v: 4}}", "spec.apiServer.extraArgs.v", 6, 30, "in quotes: \"4\"")]
-    [InlineData("  apiServer: {extraArgs: {event-ttl: 2h}}", "spec.apiServer.extraArgs.event-ttl", 6, 38, "spec.apiServer.eventTTL")]
-    [InlineData("  etcd: {extraArgs: {unsafe-no-fsync: 'true'}}", "spec.etcd.extraArgs.unsafe-no-fsync", 6, 39, "set by cpctl")]
+    [InlineData("  apiServer: {featureGates: {A: 'true'}}", "spec.apiServer.featureGates.A", 33, "true or false")]
+    [InlineData("  apiServer: {extraArgs: {--v: '4'}}", "spec.apiServer.extraArgs.--v", 32, "Write v:")]
+    [InlineData("  apiServer: {extraArgs: {v: 4}}", "spec.apiServer.extraArgs.v", 30, "in quotes: \"4\"")]
+    [InlineData("  apiServer: {extraArgs: {event-ttl: 2h}}", "spec.apiServer.extraArgs.event-ttl", 38, "spec.apiServer.eventTTL")]
+    [InlineData("  etcd: {extraArgs: {unsafe-no-fsync: 'true'}}", "spec.etcd.extraArgs.unsafe-no-fsync", 39, "set by cpctl")]
     [InlineData(
         "  etcd: {extraEnv: {ETCD_FORCE_NEW_CLUSTER: 'true'}}",
         "spec.etcd.extraEnv.ETCD_FORCE_NEW_CLUSTER",
-        6,
         45,
         "Use spec.etcd.extraArgs"
     )]
-    [InlineData("  apiServer: {extraEnv: {1A: b}}", "spec.apiServer.extraEnv.1A", 6, 30, "not the name of an environment variable")]
-    [InlineData("  apiServer: {extraFiles: {../a: b}}", "spec.apiServer.extraFiles[\"../a\"]", 6, 34, "not a file name")]
-    [InlineData("  apiServer: {extraFilesFrom: [{}]}", "spec.apiServer.extraFilesFrom[0]", 6, 32, "names no object")]
-    [InlineData(
-        "  apiServer: {extraFilesFrom: [{secret: a, configMap: a}]}",
-        "spec.apiServer.extraFilesFrom[0]",
-        6,
-        32,
-        "names two objects"
-    )]
-    [InlineData(
-        "  etcd: {extraFilesFrom: [{secret: a}, {configMap: a}, {secret: a}]}",
-        "spec.etcd.extraFilesFrom[2]",
-        6,
-        56,
-        "given twice"
-    )]
-    [InlineData("  images: {apiServer: 'r/kube-apiserver:v1.21.0@sha256:5f1e'}", "spec.images.apiServer", 6, 23, "spec.version is v1.20.2")]
-    [InlineData("  images: {scheduler: 'r:5000/kube-scheduler@sha256:5f1e'}", "spec.images.scheduler", 6, 23, "NAME:v1.20.2@sha256:")]
-    [InlineData("  images: {etcd: 'r/etcd:3.4.23-0'}", "spec.images.etcd", 6, 18, "set spec.etcd.version to 3.4.23")]
+    [InlineData("  apiServer: {extraEnv: {1A: b}}", "spec.apiServer.extraEnv.1A", 30, "not the name of an environment variable")]
+    [InlineData("  apiServer: {extraFiles: {../a: b}}", "spec.apiServer.extraFiles[\"../a\"]", 34, "not a file name")]
+    [InlineData("  apiServer: {extraFilesFrom: [{}]}", "spec.apiServer.extraFilesFrom[0]", 32, "names no object")]
+    [InlineData("  apiServer: {extraFilesFrom: [{secret: a, configMap: a}]}", "spec.apiServer.extraFilesFrom[0]", 32, "names two objects")]
+    [InlineData("  etcd: {extraFilesFrom: [{secret: a}, {configMap: a}, {secret: a}]}", "spec.etcd.extraFilesFrom[2]", 56, "given twice")]
+    [InlineData("  images: {apiServer: 'r/kube-apiserver:v1.21.0@sha256:5f1e'}", "spec.images.apiServer", 23, "spec.version is v1.20.2")]
+    [InlineData("  images: {scheduler: 'r:5000/kube-scheduler@sha256:5f1e'}", "spec.images.scheduler", 23, "NAME:v1.20.2@sha256:")]
+    [InlineData("  images: {etcd: 'r/etcd:3.4.23-0'}", "spec.images.etcd", 18, "set spec.etcd.version to 3.4.23")]
     [InlineData(
         "  scheduler: {extraVolumes: [{name: a, hostPath: /a, mountPath: /etc/kubernetes/b}]}",
         "spec.scheduler.extraVolumes[0].mountPath",
-        6,
         65,
         "overlaps /etc/kubernetes"
     )]
     [InlineData(
         "  scheduler: {extraVolumes: [{name: a, hostPath: /a/../b, mountPath: /b}]}",
         "spec.scheduler.extraVolumes[0].hostPath",
-        6,
         50,
         "Write the path without them"
     )]
     [InlineData(
         "  scheduler: {extraVolumes: [{name: a, hostPath: /a, mountPath: /b}, {name: a, hostPath: /a, mountPath: /c}]}",
         "spec.scheduler.extraVolumes[1].name",
-        6,
         77,
         "given twice"
     )]
-    [InlineData(
-        "  manifests: [{name: a, configMap: A}]",
-        "spec.manifests[0].configMap",
-        6,
-        36,
-        "lower-case letters, digits, dashes and dots"
-    )]
-    [InlineData("  manifests: [{name: a, configMap: a}, {name: a, configMap: b}]", "spec.manifests[1].name", 6, 47, "given twice")]
-    [InlineData("  manifests: [{name: kube-proxy, configMap: a}]", "spec.manifests[0].name", 6, 22, "own set")]
-    [InlineData("  registries: [{host: a.example.org/team}]", "spec.registries[0].host", 6, 23, "a registry such as registry.example.org")]
-    [InlineData("  registries: [{host: team}]", "spec.registries[0].host", 6, 23, "images named team/NAME are images of docker.io")]
-    [InlineData("  registries: [{host: a.b}, {host: a.b}]", "spec.registries[1].host", 6, 36, "given twice")]
+    [InlineData("  manifests: [{name: a, configMap: A}]", "spec.manifests[0].configMap", 36, "lower-case letters, digits, dashes and dots")]
+    [InlineData("  manifests: [{name: a, configMap: a}, {name: a, configMap: b}]", "spec.manifests[1].name", 47, "given twice")]
+    [InlineData("  manifests: [{name: kube-proxy, configMap: a}]", "spec.manifests[0].name", 22, "own set")]
+    [InlineData("  registries: [{host: a.example.org/team}]", "spec.registries[0].host", 23, "a registry such as registry.example.org")]
+    [InlineData("  registries: [{host: team}]", "spec.registries[0].host", 23, "images named team/NAME are images of docker.io")]
+    [InlineData("  registries: [{host: a.b}, {host: a.b}]", "spec.registries[1].host", 36, "given twice")]
     [InlineData(
         "  registries: [{host: a.b, mirrors: [mirror]}]",
         "spec.registries[0].mirrors[0]",
-        6,
         38,
         "such as https://mirror.example.org"
     )]
-    [InlineData("  registries: [{host: a.b, mirrors: ['http://b:99999']}]", "spec.registries[0].mirrors[0]", 6, 38, "no recognisable host")]
-    [InlineData("  registries: [{host: a.b, ca: PEM}]", "spec.registries[0].ca", 6, 32, "PEM certificates")]
-    [InlineData("  scheduler: {extraArgs: {leader-elect: 'false'}}", "spec.scheduler.extraArgs.leader-elect", 6, 41, "set by cpctl")]
-    [InlineData("  apiServer: {auditPolicy: {kind: Policy, apiVersion: audit.k8s.io/v1}}", "spec.apiServer.auditPolicy", 6, 28, "no rules")]
-    [InlineData("  kubelet: {kind: Kubelet}", "spec.kubelet.kind", 6, 19, "KubeletConfiguration")]
-    [InlineData("  kubelet: {staticPodPath: /tmp}", "spec.kubelet.staticPodPath", 6, 28, "set by cpctl")]
-    [InlineData("  kubeProxy: {mode: userspace}", "spec.kubeProxy.mode", 6, 21, "one of iptables, ipvs, nftables")]
-    [InlineData("  kubeProxy: {mode: nftables}", "spec.kubeProxy.mode", 6, 21, "since v1.31")]
-    [InlineData("  kubeProxy: {config: {mode: ipvs}}", "spec.kubeProxy.config.mode", 6, 30, "Use spec.kubeProxy.mode")]
+    [InlineData("  registries: [{host: a.b, mirrors: ['http://b:99999']}]", "spec.registries[0].mirrors[0]", 38, "no recognisable host")]
+    [InlineData("  registries: [{host: a.b, ca: PEM}]", "spec.registries[0].ca", 32, "PEM certificates")]
+    [InlineData("  scheduler: {extraArgs: {leader-elect: 'false'}}", "spec.scheduler.extraArgs.leader-elect", 41, "set by cpctl")]
+    [InlineData("  apiServer: {auditPolicy: {kind: Policy, apiVersion: audit.k8s.io/v1}}", "spec.apiServer.auditPolicy", 28, "no rules")]
+    [InlineData("  kubelet: {kind: Kubelet}", "spec.kubelet.kind", 19, "KubeletConfiguration")]
+    [InlineData("  kubelet: {staticPodPath: /tmp}", "spec.kubelet.staticPodPath", 28, "set by cpctl")]
+    [InlineData("  kubeProxy: {mode: userspace}", "spec.kubeProxy.mode", 21, "one of iptables, ipvs, nftables")]
+    [InlineData("  kubeProxy: {mode: nftables}", "spec.kubeProxy.mode", 21, "since v1.31")]
+    [InlineData("  kubeProxy: {config: {mode: ipvs}}", "spec.kubeProxy.config.mode", 30, "Use spec.kubeProxy.mode")]
     [InlineData(
         "  kubeProxy: {config: {clientConnection: {kubeconfig: /a}}}",
         "spec.kubeProxy.config.clientConnection.kubeconfig",
-        6,
         55,
         "set by cpctl"
     )]
-    [InlineData("  kubeProxy: {config: {kind: Proxy}}", "spec.kubeProxy.config.kind", 6, 30, "KubeProxyConfiguration")]
+    [InlineData("  kubeProxy: {config: {kind: Proxy}}", "spec.kubeProxy.config.kind", 30, "KubeProxyConfiguration")]
     [InlineData(
         "  etcd: {heartbeatInterval: 1s, electionTimeout: 50s, autoCompactionRetention: 8}",
         "spec.etcd.autoCompactionRetention",
-        6,
         80,
         "Write 0 or a duration"
     )]
-    public void Read_OneProblem_IsReportedWithItsPlace(string lines, string path, int line, int column, string words)
+    public void Read_OneProblem_IsReportedWithItsPlace(string line, string path, int column, string words)
     {
-        var result = ClusterConfigReader.Read(Head + lines + "\n  version: v1.20.2\n", "c.yaml");
+        var result = Read(line + "\n  version: v1.20.2\n");
 
         Assert.Null(result.Value);
         var problem = Assert.Single(result.Problems);
         Assert.Equal(path, problem.Path);
-        Assert.Equal(new TextPosition(line, column), problem.Position);
+        Assert.Equal(new TextPosition(FirstLineOfSpec, column), problem.Position);
         Assert.Contains(words, problem.ToString(), StringComparison.Ordinal);
-        Assert.StartsWith($"c.yaml:{line}:{column}: {path}", problem.ToString(), StringComparison.Ordinal);
+        Assert.StartsWith($"c.yaml:{FirstLineOfSpec}:{column}: {path}", problem.ToString(), StringComparison.Ordinal);
     }
 
     [Theory]

@@ -90,40 +90,7 @@ public sealed class YamlTests
 
     private static readonly Gen<string> Text = Gen.OneOf(
         Gen.String[Gen.Char.AlphaNumeric, 0, 8],
-        Gen.String[
-            Gen.OneOf<char>(
-                ' ',
-                '\n',
-                '\t',
-                ':',
-                '#',
-                '-',
-                '\'',
-                '"',
-                '{',
-                '[',
-                '&',
-                '*',
-                '!',
-                '|',
-                '>',
-                '%',
-                '@',
-                '`',
-                'a',
-                '1',
-                '.',
-                ',',
-                '\\',
-                '~',
-                'é',
-                '\u0085',
-                '\u2028',
-                '\ufeff'
-            ),
-            0,
-            6
-        ]
+        Gen.String[Gen.Char[" \n\t:#-'\"{[&*!|>%@`a1.,\\~é\u0085\u2028\ufeff"], 0, 6]
     );
 
     private static readonly Gen<string> Scalar = Gen.OneOf(

@@ -16,21 +16,15 @@ public sealed class AuthnAuthzConfigRulesTests
     [Fact]
     public void Check_BothFiles_AreFineFromTheirReleaseOn()
     {
-        Assert.Empty(
-            Problems(
-                "v1.32.0",
-                new ApiServerSpec { AuthenticationConfiguration = Parse(Provider), AuthorizationConfiguration = Parse(Chain) }
-            )
-        );
+        var server = new ApiServerSpec { AuthenticationConfiguration = Parse(Provider), AuthorizationConfiguration = Parse(Chain) };
+
+        Assert.Empty(Problems("v1.32.0", server));
         Assert.Equal(
             [
                 "spec.apiServer.authenticationConfiguration: does not work with v1.31.0",
                 "spec.apiServer.authorizationConfiguration: does not work with v1.31.0",
             ],
-            Problems(
-                "v1.31.0",
-                new ApiServerSpec { AuthenticationConfiguration = Parse(Provider), AuthorizationConfiguration = Parse(Chain) }
-            )
+            Problems("v1.31.0", server)
         );
     }
 
@@ -41,7 +35,7 @@ public sealed class AuthnAuthzConfigRulesTests
         "spec.apiServer.authenticationConfiguration.anonymous: is set by cpctl"
     )]
     public void Check_Authentication_KeepsTheProbes(string configuration, string problem) =>
-        Assert.Equal(problem, Assert.Single(Problems("v1.34.0", new ApiServerSpec { AuthenticationConfiguration = Parse(configuration) })));
+        Assert.Equal(problem, OnlyProblem(new ApiServerSpec { AuthenticationConfiguration = Parse(configuration) }));
 
     [Theory]
     [InlineData("""{"authorizers": [{"type": "RBAC", "name": "r"}]}""", "has no authorizer of type Node")]
@@ -49,41 +43,32 @@ public sealed class AuthnAuthzConfigRulesTests
     public void Check_Authorization_KeepsNodeAndRbac(string configuration, string problem) =>
         Assert.Equal(
             $"spec.apiServer.authorizationConfiguration.authorizers: {problem}",
-            Assert.Single(Problems("v1.34.0", new ApiServerSpec { AuthorizationConfiguration = Parse(configuration) }))
+            OnlyProblem(new ApiServerSpec { AuthorizationConfiguration = Parse(configuration) })
         );
 
     [Fact]
     public void Check_OtherWayBesideTheFile_IsAProblem()
     {
-        Assert.Contains(
-            "can't be set beside spec.apiServer.oidc",
-            Assert.Single(
-                Problems(
-                    "v1.34.0",
-                    new ApiServerSpec
-                    {
-                        AuthenticationConfiguration = Parse(Provider),
-                        Oidc = new OidcSpec { IssuerURL = "https://b.example.org", ClientID = "kubernetes" },
-                    }
-                )
-            ),
-            StringComparison.Ordinal
-        );
+        var withOidc = new ApiServerSpec
+        {
+            AuthenticationConfiguration = Parse(Provider),
+            Oidc = new OidcSpec { IssuerURL = "https://b.example.org", ClientID = "kubernetes" },
+        };
+        var withWebhook = new ApiServerSpec
+        {
+            AuthorizationConfiguration = Parse(Chain),
+            ExtraArgs = new Dictionary<string, string> { ["authorization-webhook-config-file"] = "/etc/cpctl/files/a" },
+        };
+
+        Assert.Contains("can't be set beside spec.apiServer.oidc", OnlyProblem(withOidc), StringComparison.Ordinal);
         Assert.Contains(
             "can't be set beside extraArgs.authorization-webhook-config-file",
-            Assert.Single(
-                Problems(
-                    "v1.34.0",
-                    new ApiServerSpec
-                    {
-                        AuthorizationConfiguration = Parse(Chain),
-                        ExtraArgs = new Dictionary<string, string> { ["authorization-webhook-config-file"] = "/etc/cpctl/files/a" },
-                    }
-                )
-            ),
+            OnlyProblem(withWebhook),
             StringComparison.Ordinal
         );
     }
+
+    private static string OnlyProblem(ApiServerSpec server) => Assert.Single(Problems("v1.34.0", server));
 
     private static IReadOnlyList<string> Problems(string version, ApiServerSpec server) =>
         [

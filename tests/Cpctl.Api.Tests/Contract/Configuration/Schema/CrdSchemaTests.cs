@@ -9,6 +9,8 @@ namespace Cpctl.Api.Tests.Contract.Configuration.Schema;
 [Trait("Category", "Unit")]
 public sealed class CrdSchemaTests
 {
+    public static TheoryData<string> Specs => new("ControlPlane.spec", "ControlPlaneNode.spec", "EtcdBackup.spec", "NodePool.spec");
+
     public static TheoryData<string> Parts =>
         new(
             "ControlPlane.spec",
@@ -32,10 +34,7 @@ public sealed class CrdSchemaTests
     }
 
     [Theory]
-    [InlineData("ControlPlane.spec")]
-    [InlineData("ControlPlaneNode.spec")]
-    [InlineData("EtcdBackup.spec")]
-    [InlineData("NodePool.spec")]
+    [MemberData(nameof(Specs))]
     public void Schema_AndRecord_HaveTheSameDefaults(string part)
     {
         var fresh = JsonSerializer.SerializeToNode(Activator.CreateInstance(TypeOf(part)), ApiJson.Default.GetTypeInfo(TypeOf(part))!);
@@ -56,10 +55,7 @@ public sealed class CrdSchemaTests
         });
 
     [Theory]
-    [InlineData("ControlPlane.spec")]
-    [InlineData("ControlPlaneNode.spec")]
-    [InlineData("EtcdBackup.spec")]
-    [InlineData("NodePool.spec")]
+    [MemberData(nameof(Specs))]
     public void Schema_EverySetting_IsBounded(string part) => ForEachField(SchemaOf(part), part, (path, field) =>
         {
             // Values of free mappings are checked by rules or by the component.
@@ -146,10 +142,8 @@ public sealed class CrdSchemaTests
     [Fact]
     public void Versions_HaveTheFormAndRangeThatTheRulesKnow()
     {
-        var (kubernetes, etcd) = (
-            SchemaOf("ControlPlane.spec").Property("version")!,
-            SchemaOf("ControlPlane.spec").Property("etcd")!.Property("version")!
-        );
+        var kubernetes = SchemaOf("ControlPlane.spec").Property("version")!;
+        var etcd = SchemaOf("ControlPlane.spec").Property("etcd")!.Property("version")!;
 
         Assert.Equal(VersionRules.KubernetesPattern, kubernetes.Pattern);
         Assert.Equal(VersionRules.EtcdPattern, etcd.Pattern);
