@@ -68,7 +68,7 @@ public sealed partial class StatusCopyController : ControlPlaneControllerBase
         if (controlPlane.Status?.ProvenGeneration is not null)
             await SaveAsync(StatusCopy.Write(controlPlane), cancellationToken);
         else if (Cached is not null)
-            await RestoreAsync(controlPlane, await StatusCopy.ReadAsync(_client, cancellationToken), cancellationToken);
+            await RestoreAsync(controlPlane, cancellationToken);
 
         return ReconcileResult.Done;
     }
@@ -78,7 +78,7 @@ public sealed partial class StatusCopyController : ControlPlaneControllerBase
             "restoring the status of the recreated ControlPlane",
             new FailingActivityStatus
             {
-                Error = $"the ConfigMap {WellKnownNames.StatusCopy} was unusable, so failed changes and automatic updates are forgotten",
+                Error = $"the ConfigMap {WellKnownNames.StatusCopy} was damaged, so failed changes and automatic updates may be forgotten",
                 Remedy = "Check that the spec has the versions and settings that you want; `cpctl rollout pause` holds changes meanwhile.",
             },
             TimeSpan.FromHours(1)
@@ -95,31 +95,43 @@ public sealed partial class StatusCopyController : ControlPlaneControllerBase
         await _client.ApplyAsync(copy, "cpctl-status-copy", cancellationToken);
     }
 
-    private async Task RestoreAsync(ControlPlane recreated, ConfigMap? copy, CancellationToken cancellationToken)
+    private async Task RestoreAsync(ControlPlane recreated, CancellationToken cancellationToken)
+    {
+        var copy = await StatusCopy.ReadAsync(_client, cancellationToken);
+        if (StatusCopy.Parse(copy) is null)
+            ReportLoss();
+        await WriteAsync(recreated, StatusCopy.Restore(copy, recreated), cancellationToken);
+    }
+
+    private async Task WriteAsync(ControlPlane recreated, JsonObject status, CancellationToken cancellationToken)
     {
         var patch = new JsonObject
         {
             ["metadata"] = new JsonObject { ["resourceVersion"] = recreated.Metadata.ResourceVersion },
-            ["status"] = StatusCopy.Restore(copy, recreated),
+            ["status"] = status.DeepClone(),
         };
         try
         {
             await _client.MergePatchStatusAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, patch, cancellationToken);
-            LogRestored(Logger, string.Join(", ", patch["status"]!.AsObject().Select(field => field.Key)));
-            if (StatusCopy.Parse(copy) is null)
-                ReportLoss();
+            LogRestored(Logger, string.Join(", ", status.Select(field => field.Key)));
         }
-        catch (KubernetesApiException e) when (e.Status == HttpStatusCode.UnprocessableEntity && copy is not null)
+        catch (KubernetesApiException e) when (e.Status == HttpStatusCode.UnprocessableEntity && status.Count > 1)
         {
-            // A copy that the schema refuses must not stop all controllers for ever.
+            // A field that the schema refuses must neither stop all controllers for ever nor cost the other fields.
             LogRefused(Logger, e.Message);
-            await RestoreAsync(recreated, null, cancellationToken);
+            ReportLoss();
+            var refused = status.FirstOrDefault(
+                field => e.Message.Contains($"status.{field.Key}", StringComparison.Ordinal),
+                status.First()
+            );
+            status.Remove(refused.Key);
+            await WriteAsync(recreated, status, cancellationToken);
         }
     }
 
     [LoggerMessage(6316, LogLevel.Warning, "The ControlPlane was created again; restored its status: {Fields}.")]
     private static partial void LogRestored(ILogger logger, string fields);
 
-    [LoggerMessage(6317, LogLevel.Error, "The copy of the ControlPlane's status is not used: {Reason}")]
+    [LoggerMessage(6317, LogLevel.Error, "A field in the copy of the ControlPlane's status is not used: {Reason}")]
     private static partial void LogRefused(ILogger logger, string reason);
 }

@@ -1,7 +1,9 @@
+using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Cluster.OwnObjects;
+using Cpctl.KubeClient;
 using Cpctl.KubeClient.Runtime;
 using Cpctl.TestSupport;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -62,14 +64,24 @@ public sealed class StatusCopyTests
     }
 
     [Theory]
-    [InlineData("1", 0)]
-    [InlineData("2", 1)]
-    public async Task Reconcile_Recreated_WarnsOnlyOfAnUnusableCopy(string format, int warnings)
+    [InlineData("1", false, 0, true)]
+    [InlineData("1", true, 1, true)]
+    [InlineData("2", false, 1, false)]
+    public async Task Reconcile_Recreated_GetsWhatIsUsableAndWarnsOfTheRest(
+        string format,
+        bool isFieldRefused,
+        int warnings,
+        bool keepsOthers
+    )
     {
         var cluster = new FakeCluster(TestSpecs.Spec());
         _stored["formatVersion"] = format;
         cluster.Kubernetes.Put("configmaps", ObjectManifestBuilder.OfConfigMap("status-copy", "cpctl-system", _stored));
         FailureTracker.Current = new(cluster.Time);
+        cluster.Kubernetes.Refuse = (_, path) =>
+            path.EndsWith("/status", StringComparison.Ordinal) && Interlocked.Exchange(ref isFieldRefused, false)
+                ? new KubernetesApiException(HttpStatusCode.UnprocessableEntity, "Invalid", "status.upgrade.trial.phase: Unsupported value")
+                : null;
 
         await cluster.WithAsync(async caches =>
         {
@@ -82,6 +94,8 @@ public sealed class StatusCopyTests
         cluster.Time.Advance(FailureTracker.ReportAfter);
 
         Assert.Equal(warnings, FailureTracker.Current.Lasting.Count);
+        Assert.Equal(keepsOthers, cluster.ControlPlane.Status!.ProvenKubelet is not null);
+        Assert.Equal(warnings == 0, cluster.ControlPlane.Status.Upgrade is not null);
     }
 
     private JsonObject Restore() =>
