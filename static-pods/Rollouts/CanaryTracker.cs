@@ -37,8 +37,11 @@ public sealed record CanaryTracker(
     /// <summary>Whether the change counts as failed if the given node goes offline. A failure that a node reports always counts.</summary>
     public Func<ControlPlaneNode, bool> IsWatched { get; init; } = _ => false;
 
-    /// <summary>Whether a canary that leaves during its trial stops the change. It ends the trial, and never reports a failure.</summary>
-    public bool NeedsResult { get; init; }
+    /// <summary>
+    /// Whether a canary that leaves during its trial stops the change. It ends the trial, and never reports a failure. If null, only one
+    /// that has lost its ControlPlaneNode does.
+    /// </summary>
+    public bool? NeedsResult { get; init; }
 
     /// <summary>Whether the change is retried when a failed canary node returns to the cluster or pool that it had left.</summary>
     public bool RetriesOnReturn { get; init; }
@@ -148,12 +151,15 @@ public sealed record CanaryTracker(
             canary.Problem is null or Unheard && All.FirstOrDefault(node => Is(canary, node)) is { } present
                 ? Trouble(canary, present)
                 : canary.Problem;
-        return problem ?? (NeedsResult || HasLostItsObject(canary) ? "it had not finished trying the change" : null);
+        return problem ?? ((NeedsResult ?? HasLostItsObject(canary)) ? "it had not finished trying the change" : null);
     }
 
-    /// <summary>A removal begins in etcd, so a member without its ControlPlaneNode has not left: it still tries the change.</summary>
+    /// <summary>
+    /// A removal begins in etcd, so a member without its ControlPlaneNode has not left: it still tries the change. A recreated or restored
+    /// ControlPlane lists no members yet, and can't tell.
+    /// </summary>
     private bool HasLostItsObject(CanaryNodeRecord canary) =>
-        !All.Any(node => Is(canary, node)) && Cluster.Status?.Etcd?.Members.Any(member => member.Name == canary.Node) == true;
+        !All.Any(node => Is(canary, node)) && Cluster.Status?.Etcd?.Members.Any(member => member.Name == canary.Node) != false;
 
     private string? Trouble(CanaryNodeRecord canary, ControlPlaneNode node) =>
         Outage(node) ?? (node.Status?.LastHeartbeat > canary.Since ? null : Unheard);

@@ -51,11 +51,15 @@ public sealed class CanaryTrackerTests : CanaryScenario
         Assert.NotNull(Cluster.Node("n2").Spec.PoolMachine);
     }
 
-    [Fact]
-    public async Task Machine_FirstNodeLosesItsObjectButStaysInEtcd_ReachesNoOther()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Machine_FirstNodeLosesItsObjectButMayBeInEtcd_ReachesNoOther(bool areMembersKnown)
     {
         await BeginAsync(NodeRoles.ControlPlane, Machine);
-        Cluster.EditControlPlane(cluster => cluster.Status!.Etcd = new() { Members = [new() { Name = "n1", Healthy = true }] });
+        Cluster.EditControlPlane(cluster =>
+            cluster.Status!.Etcd = areMembersKnown ? new() { Members = [new() { Name = "n1", Healthy = true }] } : null
+        );
         await PassAsync(20);
 
         await LeaveAsync("deleted", NodeRoles.ControlPlane);
@@ -175,6 +179,7 @@ public sealed class CanaryTrackerTests : CanaryScenario
         cluster.Status = new()
         {
             Version = cluster.Spec.Version,
+            Etcd = new(),
             ProvenGeneration = cluster.Metadata.Generation,
             Conditions = [Waves.SpecValid(cluster.Metadata.Generation)],
         };
