@@ -51,6 +51,7 @@ internal sealed class NetworkNamespace : IDisposable
         using var process = Process.Start(
             new ProcessStartInfo(all[0], all[1..]) { UseShellExecute = false, RedirectStandardOutput = true }
         )!;
+        using var kill = TestContext.Current.CancellationToken.Register(() => process.Kill(entireProcessTree: true));
         var output = process.StandardOutput.ReadToEnd();
         process.WaitForExit();
         Assert.True(process.ExitCode == 0, $"{command} failed: {output}");

@@ -95,10 +95,12 @@ public sealed class LostWorkerControllerTests
 
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
         stop.CancelAfter(TimeSpan.FromMinutes(1));
+        var isBound = false;
         _api.Refuse = (_, path) =>
         {
             // The binding is the last write.
-            if (path.Contains("clusterrolebindings", StringComparison.Ordinal))
+            isBound |= path.Contains("clusterrolebindings", StringComparison.Ordinal);
+            if (isBound)
                 stop.Cancel();
             return null;
         };
@@ -106,6 +108,7 @@ public sealed class LostWorkerControllerTests
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Task.WhenAll(nodes.RunAsync(stop.Token), sut.RunAsync(stop.Token)));
 
         Assert.NotNull(_api.Find("clusterroles", null, "cpctl:agent:w1"));
+        Assert.True(isBound);
     }
 
     private Informer<ControlPlaneNode> Nodes() => new(_api, ResourceTypes.ControlPlaneNodes, new(), _time, NullLogger.Instance);

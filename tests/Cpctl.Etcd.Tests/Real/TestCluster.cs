@@ -51,7 +51,7 @@ internal sealed class TestCluster : IAsyncDisposable
         var cluster = new TestCluster(await EtcdRelease.OfSuiteAsync(suite)) { _snapshotCount = snapshotCount };
         var first = cluster.Node(firstName);
         first.Launch(MemberIdentity.First(firstName, first.PeerUrl, epoch: 1, Guid.NewGuid().ToString("N")));
-        await cluster.ServingAsync(first);
+        await cluster.DisposeOnFailureAsync(cluster.ServingAsync(first));
         return cluster;
     }
 
@@ -61,7 +61,7 @@ internal sealed class TestCluster : IAsyncDisposable
         var cluster = await StartAsync(suite, "cp1", snapshotCount);
         var driver = new PlanDriver(cluster);
         driver.RequestVoters(voters);
-        await driver.UntilSettledAsync();
+        await cluster.DisposeOnFailureAsync(driver.UntilSettledAsync());
         return cluster;
     }
 
@@ -69,8 +69,8 @@ internal sealed class TestCluster : IAsyncDisposable
     internal static async Task<TestCluster> OfThreeJoinedAsync(string suite)
     {
         var cluster = await StartAsync(suite, "cp1");
-        await cluster.JoinAsync("cp2", cluster.Client("cp1"));
-        await cluster.JoinAsync("cp3", cluster.Client("cp1"));
+        await cluster.DisposeOnFailureAsync(cluster.JoinAsync("cp2", cluster.Client("cp1")));
+        await cluster.DisposeOnFailureAsync(cluster.JoinAsync("cp3", cluster.Client("cp1")));
         return cluster;
     }
 
@@ -171,5 +171,19 @@ internal sealed class TestCluster : IAsyncDisposable
 
         Pool.Dispose();
         _directory.Delete(recursive: true);
+    }
+
+    /// <summary>Awaits a step of the set-up, during which no test owns the cluster.</summary>
+    private async Task DisposeOnFailureAsync(Task step)
+    {
+        try
+        {
+            await step;
+        }
+        catch
+        {
+            await DisposeAsync();
+            throw;
+        }
     }
 }

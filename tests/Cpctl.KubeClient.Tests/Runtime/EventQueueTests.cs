@@ -83,8 +83,9 @@ public sealed class EventQueueTests
     {
         _api.Refuse = (_, _) =>
         {
+            var isDown = _down;
             _asked++;
-            return _down ? new KubernetesApiException(HttpStatusCode.ServiceUnavailable, "ServiceUnavailable", "not now") : null;
+            return isDown ? new KubernetesApiException(HttpStatusCode.ServiceUnavailable, "ServiceUnavailable", "not now") : null;
         };
         var recorder = new EventRecorder(_api, "cpctl-operator", "cp1", TimeProvider.System, NullLogger.Instance);
         var queue = new EventQueue(recorder, TimeProvider.System);

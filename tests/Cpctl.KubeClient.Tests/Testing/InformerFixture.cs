@@ -25,9 +25,17 @@ internal sealed class InformerFixture(Func<ConfigMap, ConfigMap>? transform = nu
     public static async Task<InformerFixture> WatchingAsync()
     {
         var informer = new InformerFixture();
-        await informer.StartAsync();
-        await informer.WatchOpenAsync();
-        return informer;
+        try
+        {
+            await informer.StartAsync();
+            await informer.WatchOpenAsync();
+            return informer;
+        }
+        catch
+        {
+            await informer.DisposeAsync();
+            throw;
+        }
     }
 
     /// <summary>Starts the informer and waits until it is synced.</summary>

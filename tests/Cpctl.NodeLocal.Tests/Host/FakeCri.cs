@@ -59,11 +59,11 @@ internal sealed class FakeCri : ICri
 
     public Task StopContainerAsync(string id, TimeSpan grace, CancellationToken cancellationToken) => End(id);
 
-    public Task RemoveContainerAsync(string id, CancellationToken cancellationToken) => Answer(0);
+    public Task RemoveContainerAsync(string id, CancellationToken cancellationToken) => End(id);
 
     public Task StopSandboxAsync(string id, CancellationToken cancellationToken) => End(id);
 
-    public Task RemoveSandboxAsync(string id, CancellationToken cancellationToken) => Answer(0);
+    public Task RemoveSandboxAsync(string id, CancellationToken cancellationToken) => End(id);
 
     /// <summary>The images that were pulled, with the credentials used. A pulled image is then present.</summary>
     public List<(string Image, RegistryCredentials? Credentials)> Pulled { get; } = [];
