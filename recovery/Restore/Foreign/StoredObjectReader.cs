@@ -18,8 +18,8 @@ internal static class StoredObjectReader
 
     private static ReadOnlySpan<byte> Magic => "k8s\0"u8;
 
-    /// <summary>Whether the value starts like an unencrypted object.</summary>
-    public static bool IsPlain(ReadOnlySpan<byte> value) => value.StartsWith(Magic) || (value.Length > 0 && value[0] == '{');
+    /// <summary>Whether the value is an unencrypted object. JSON is read to its end, because garbage often starts with a brace.</summary>
+    public static bool IsPlain(ReadOnlySpan<byte> value) => value.StartsWith(Magic) || IsJsonObject(value);
 
     /// <returns>The string field; null if it is absent.</returns>
     /// <exception cref="InvalidDataException">The value is neither protobuf nor JSON.</exception>
@@ -65,6 +65,19 @@ internal static class StoredObjectReader
         catch (JsonException e)
         {
             throw new InvalidDataException("it is neither protobuf nor JSON", e);
+        }
+    }
+
+    private static bool IsJsonObject(ReadOnlySpan<byte> value)
+    {
+        var reader = new Utf8JsonReader(value, new JsonReaderOptions { MaxDepth = int.MaxValue });
+        try
+        {
+            return value.StartsWith("{"u8) && reader.Read() && reader.TrySkip() && !reader.Read();
+        }
+        catch (JsonException)
+        {
+            return false;
         }
     }
 

@@ -105,6 +105,20 @@ public sealed class ForeignSnapshotScannerTests
             );
     }
 
+    /// <summary>With a wrong aescbc key, one value in 65,000 has valid padding and starts with a brace.</summary>
+    [Theory]
+    [InlineData("{\"kind\":\"Secret\"}\n", 0)]
+    [InlineData("{garbage}", 1)]
+    [InlineData("{}garbage", 1)]
+    public void Facts_DecryptedValueStartsWithABrace_IsReadOnlyIfItIsJson(string decrypted, int unreadable)
+    {
+        var key = new EncryptionKey("key1", EncryptionProvider.Aescbc, Key.Secret);
+
+        var facts = Read([key], (Secret, Stored.Encrypt(key, Encoding.UTF8.GetBytes(decrypted), Secret)));
+
+        Assert.Equal(unreadable, Assert.Single(facts.Encrypted).Unreadable);
+    }
+
     [Fact]
     public void Facts_NoKeyGiven_CountsByPrefix()
     {
