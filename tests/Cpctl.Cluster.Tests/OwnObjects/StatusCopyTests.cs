@@ -78,8 +78,8 @@ public sealed class StatusCopyTests
         _stored["formatVersion"] = format;
         cluster.Kubernetes.Put("configmaps", ObjectManifestBuilder.OfConfigMap("status-copy", "cpctl-system", _stored));
         FailureTracker.Current = new(cluster.Time);
-        cluster.Kubernetes.Refuse = (_, path) =>
-            path.EndsWith("/status", StringComparison.Ordinal) && Interlocked.Exchange(ref isFieldRefused, false)
+        cluster.Kubernetes.Refuse = (verb, _) =>
+            verb == "patch" && Interlocked.Exchange(ref isFieldRefused, false)
                 ? new KubernetesApiException(HttpStatusCode.UnprocessableEntity, "Invalid", "status.upgrade.trial.phase: Unsupported value")
                 : null;
 
