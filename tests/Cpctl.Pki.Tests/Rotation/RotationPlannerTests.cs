@@ -14,12 +14,13 @@ public sealed class RotationPlannerTests
         Assert.IsType<RotationStep.NoRotationInProgress>(RotationPlanner.Next(Stable, [Node("cp1", "old")], []));
 
     [Theory]
-    [InlineData("old", "cp2")]
-    [InlineData(null, "cp2")]
-    public void Next_ANodeDoesNotAcceptTheNextKey_WaitsForIt(string? accepts, string name)
+    [InlineData("cp2", "old", "old")]
+    [InlineData("cp2", null, "old")]
+    [InlineData("w1", "old", null)]
+    public void Next_ANodeDoesNotAcceptTheNextKey_WaitsForIt(string name, string? accepts, string? with)
     {
-        var step = RotationPlanner.Next(Publishing, [Node("cp1", "old new"), Node(name, accepts)], []);
-        Assert.Equal(new RotationStep.Wait("the next key is not accepted yet by cp2"), step);
+        var step = RotationPlanner.Next(Publishing, [Node("cp1", "old new"), Node(name, accepts, with)], []);
+        Assert.Equal(new RotationStep.Wait($"the next key is not accepted yet by {name}"), step);
     }
 
     [Fact]
@@ -50,16 +51,25 @@ public sealed class RotationPlannerTests
     [Fact]
     public void Next_StoredValuesNeedTheOldKey_RewritesThenWaitsThenDrops()
     {
-        NodeTrustState[] nodes = [Node("cp1", "old new", "new", "new")];
+        NodeTrustState[] nodes = [Node("cp1", "old new", "new", "new"), Node("w1", "old new", with: null, "new")];
         var secrets = new RetiredKeyUse("old", "8105 Secrets", CanBeReplaced: true);
         var tokens = new RetiredKeyUse("old", "tokens until 14:00", CanBeReplaced: false);
 
+        Assert.IsType<RotationStep.Wait>(RotationPlanner.Next(Replacing, [.. nodes, Node("cp2", "old new")], [secrets]));
         Assert.Equal(new RotationStep.RewriteDataWithActiveKey("8105 Secrets"), RotationPlanner.Next(Replacing, nodes, [tokens, secrets]));
         Assert.Equal(
             new RotationStep.Wait("the old key is still needed for tokens until 14:00"),
             RotationPlanner.Next(Replacing, nodes, [tokens])
         );
         Assert.IsType<RotationStep.DropRetiredKey>(RotationPlanner.Next(Replacing, nodes, [secrets with { Key = "older" }]));
+    }
+
+    [Fact]
+    public void PublishAndActivate_KeyRing_AcceptsBothKeysBeforeAndAfterTheSwitch()
+    {
+        Assert.Equal(new KeyRing("old", Next: "new"), Publishing);
+        Assert.Equal(new KeyRing("new", Retired: "old"), Replacing);
+        Assert.All([Publishing, Replacing], ring => Assert.Equal(["new", "old"], ring.Accepted.Order(StringComparer.Ordinal)));
     }
 
     [Fact]
