@@ -3,8 +3,8 @@ using Cpctl.Etcd.Observation;
 namespace Cpctl.Etcd.Membership;
 
 /// <summary>
-/// Decides the next change of the member list. Invariants, tested as properties: at most one learner; a learner is added only while every
-/// voter is healthy; after every step the healthy voters still form a quorum; nothing is decided from a list that no quorum confirmed.
+/// Decides the next change of the member list. Invariants: at most one learner; a learner is added only while every voter is healthy; after
+/// every step the healthy voters still form a quorum; nothing is decided from a list that no quorum confirmed.
 /// </summary>
 internal static class MembershipPlanner
 {

@@ -77,6 +77,28 @@ public sealed class MemberStateTrackerTests
         Assert.IsType<MembershipStep.RemoveStaleLearner>(Next(late, Requests(Stays(1), Stays(2))));
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)] // a user has added it
+    public void Observe_RunningLearnerWithoutNode_IsRemovedOnlyIfItHadOne(bool hadNode)
+    {
+        var view = Of(Voter(1), Learner(2, 10));
+        _history.Observe(view, hadNode ? Requests(Stays(1), Joins(2)) : Requests(Stays(1)));
+        _time.Advance(MembershipLimits.Default.MissingNodeTimeout);
+
+        Assert.Equal(hadNode, Next(view, Requests(Stays(1))) is MembershipStep.RemoveStaleLearner);
+    }
+
+    [Fact]
+    public void JoinFailed_NodeStillAsks_IsAddedAgainAfterAPause()
+    {
+        _history.JoinFailed([PeerUrl(2)]);
+        Assert.IsType<MembershipStep.Wait>(Next(Of(Voter(1)), Requests(Joins(2))));
+
+        _time.Advance(MembershipLimits.Default.JoinRetry);
+        Assert.IsType<MembershipStep.AddLearner>(Next(Of(Voter(1)), Requests(Joins(2))));
+    }
+
     [Fact]
     public void Observe_LeaverServesNoMore_IsForgotten()
     {

@@ -42,6 +42,12 @@ public sealed class MembershipPlannerTests
                 Requests(Joins(5)),
                 Wait("2 voters are healthy, 3 are needed")
             },
+            {
+                "learner in sync, but unhealthy",
+                Of(Voter(1), Learner(2, 5_000) with { Problem = "corrupt" }),
+                Requests(Stays(1), Joins(2)),
+                Wait("is unhealthy: corrupt")
+            },
             { "learner of a leaving node", Of(Voter(1), Learner(2, 5_000)), Requests(Stays(1), Leaves(2)), RemoveLearner(2) },
             { "learner nobody knows", Of(Voter(1), UnstartedLearner(2)), Requests(Stays(1)), Wait("no node has the peer URL") },
             { "no leader", Of(Voter(1, 0), Voter(2, 0), Voter(3, 0)), Requests(Joins(4)), Wait("no leader") },
@@ -100,6 +106,20 @@ public sealed class MembershipPlannerTests
                 Requests(Stays(1), Stays(2), Leaves(3)),
                 Wait("1 of the other 2 voters are healthy, 2 are needed")
             },
+            {
+                "leaver of five, another dead",
+                Of(Voter(1), Voter(2), Voter(3), Voter(4), DeadVoter(5)),
+                Requests(Leaves(4)),
+                RemoveVoter(4)
+            },
+            {
+                "two leave: the dead one first",
+                Of(Voter(1), Voter(2), Voter(3), DeadVoter(4)),
+                Requests(Leaves(3), Leaves(4)),
+                RemoveVoter(4)
+            },
+            { "two leave, one still serves", ThreeHealthy, Requests(Leaves(2) with { StillServes = true }, Leaves(3)), RemoveVoter(3) },
+            { "all leave", Of(Voter(1), Voter(2)), Requests(Leaves(1), Leaves(2)), MoveLeader(1, to: 2) },
             { "dead leaver", ThirdDead, Requests(Stays(1), Stays(2), Leaves(3)), RemoveVoter(3) },
             { "every ControlPlaneNode was deleted", ThirdDead, Requests(), new MembershipStep.Nothing() },
             { "last voter wants to leave", Of(Voter(1)), Requests(Leaves(1)), Wait("last voter") },
@@ -134,9 +154,35 @@ public sealed class MembershipPlannerTests
             { "its data is lost", ThirdDead, Requests(Stays(1), Stays(2), Joins(3) with { PeerUrl = PeerUrl(9) }), RemoveVoter(3) },
         };
 
+    public static TheoryData<string, ClusterView, MembershipRequests, object> Overdue =>
+        new()
+        {
+            { "learner does not start", Of(Voter(1), UnstartedLearner(2)), Requests(Joins(2)), RemoveLearner(2) },
+            { "dead learner without a node", Of(Voter(1), Learner(2, 10) with { Status = null }), Requests(Stays(1)), RemoveLearner(2) },
+            { "healthy voter without a node", ThreeHealthy, Requests(Stays(1), Stays(2)), new MembershipStep.Nothing() },
+            { "dead voter whose node may come back", ThirdDead, Requests(Stays(1), Stays(2), Stays(3)), new MembershipStep.Nothing() },
+            {
+                "dead voter with data asks to join",
+                ThirdDead,
+                Requests(Stays(3) with { WantsToJoin = true }),
+                new MembershipStep.Nothing()
+            },
+            {
+                // Somebody deleted the definition of ControlPlaneNodes while a machine was off: its object is missing, and it is not.
+                "dead voter whose object comes back",
+                ThirdDead,
+                Requests(Stays(1), Stays(2)) with
+                {
+                    MayLackNodes = true,
+                },
+                new MembershipStep.Nothing()
+            },
+        };
+
     [Theory]
     [MemberData(nameof(Moving), DisableDiscoveryEnumeration = true)]
-    public void Next_ANodeAtAnotherAddress_Step(string name, ClusterView view, MembershipRequests requests, object expected) =>
+    [MemberData(nameof(Overdue), DisableDiscoveryEnumeration = true)]
+    public void Next_ViewHasLastedTwoMinutes_Step(string name, ClusterView view, MembershipRequests requests, object expected) =>
         AssertStep(name, (MembershipStep)expected, Next(view, requests, TwoMinutes()));
 
     [Theory]
@@ -144,10 +190,6 @@ public sealed class MembershipPlannerTests
     [MemberData(nameof(Leaving), DisableDiscoveryEnumeration = true)]
     public void Next_View_Step(string name, ClusterView view, MembershipRequests requests, object expected) =>
         AssertStep(name, (MembershipStep)expected, Next(view, requests, Clock()));
-
-    [Fact]
-    public void Next_LearnerDoesNotStartInTime_IsRemoved() =>
-        AssertStep("stale", RemoveLearner(2), Next(Of(Voter(1), UnstartedLearner(2)), Requests(Joins(2)), TwoMinutes()));
 
     /// <summary>etcd 3.4 answers nobody while it reads what it got.</summary>
     [Fact]
@@ -169,7 +211,11 @@ public sealed class MembershipPlannerTests
 
     [Fact]
     public void Next_LearnerWithoutNode_IsRemovedAfterGrace() =>
-        AssertStep("nobody's", RemoveLearner(2), Next(Of(Voter(1), UnstartedLearner(2)), Requests(Stays(1)), TwoMinutes()));
+        AssertStep(
+            "nobody's",
+            RemoveLearner(2),
+            Next(Of(Voter(1), UnstartedLearner(2)), Requests(Stays(1)), Clock(TimeSpan.FromMinutes(2)))
+        );
 
     [Fact]
     public void Next_JoinFailedJustNow_AnotherNodeGoesFirst()
@@ -188,29 +234,6 @@ public sealed class MembershipPlannerTests
         AssertStep("grace", new MembershipStep.Nothing(), Next(view, Requests(Stays(1), Stays(2)), Clock()));
         AssertStep("gone", RemoveVoter(3), Next(view, Requests(Stays(1), Stays(2)), TwoMinutes()));
     }
-
-    /// <summary>
-    /// Somebody deleted the definition of ControlPlaneNodes while a machine was off: its object is missing, and it is not.
-    /// </summary>
-    [Fact]
-    public void Next_NodesWentWithTheirDefinition_DeadVoterStays() =>
-        AssertStep(
-            "its object comes back",
-            new MembershipStep.Nothing(),
-            Next(ThirdDead, Requests(Stays(1), Stays(2)) with { MayLackNodes = true }, TwoMinutes())
-        );
-
-    [Fact]
-    public void Next_HealthyVoterWhoseNodeIsGone_Stays() =>
-        AssertStep("healthy", new MembershipStep.Nothing(), Next(ThreeHealthy, Requests(Stays(1), Stays(2)), TwoMinutes()));
-
-    [Fact]
-    public void Next_DeadVoterOfPresentNode_IsNeverRemoved() =>
-        AssertStep(
-            "its node may come back",
-            new MembershipStep.Nothing(),
-            Next(ThirdDead, Requests(Stays(1), Stays(2), Stays(3)), TwoMinutes())
-        );
 
     [Fact]
     public void Next_NodeCameBackWithoutData_OldMemberIsReplaced()

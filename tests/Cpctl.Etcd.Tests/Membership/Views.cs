@@ -74,7 +74,7 @@ internal static class Views
             failedJoin is null ? new Dictionary<string, DateTimeOffset>() : new Dictionary<string, DateTimeOffset> { [failedJoin] = Start }
         );
 
-    internal static string NameOf(ulong id) => id == BootstrapId ? MembershipRequests.BootstrapName : $"cp{id}";
+    private static string NameOf(ulong id) => id == BootstrapId ? MembershipRequests.BootstrapName : $"cp{id}";
 
     private static Dictionary<ulong, DateTimeOffset> AllIds(DateTimeOffset since) =>
         new(Enumerable.Range(1, 9).Select(i => KeyValuePair.Create((ulong)i, since)));

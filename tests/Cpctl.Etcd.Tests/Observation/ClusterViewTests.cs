@@ -16,4 +16,8 @@ public sealed class ClusterViewTests
             expected,
             (ThreeHealthy with { Differing = differing.Split(' ', StringSplitOptions.RemoveEmptyEntries) }).HasNoMajority
         );
+
+    [Fact]
+    public void SuccessorOf_DeadVoterAndLearner_ArePassedOver() =>
+        Assert.Equal(4UL, Of(Voter(1), DeadVoter(2), Learner(3, 5_000), Voter(4, applied: 4_990)).SuccessorOf(1)?.Id);
 }
