@@ -35,8 +35,36 @@ public class RolloutPlannerTests
     public void Next_NodeIsBusy_Waits() => AssertWaits("cp1", State(3, Node(1, 3, runs: 2), Node(2, 2), Node(3, 2)));
 
     [Fact]
-    public void Next_BusyNodeWithOlderTarget_IsTheOneThatGoesOn() =>
-        AssertSets("cp2", 4, State(4, Node(1, 2), Node(2, 3, runs: 2), Node(3, 2)));
+    public void Next_NodeIsBusyWithAProvedRevision_Waits() =>
+        AssertWaits("cp2 applies", State(3, Node(1, 3), Node(2, 3, runs: 2), Node(3, 2)));
+
+    [Fact]
+    public void Next_NodeIsBusyAfterAnEarlierFailure_Waits() =>
+        AssertWaits("cp1 applies", State(4, Node(1, 4, runs: 2, failed: 3), Node(2, 2)));
+
+    [Fact]
+    public void Next_BusyNodeWithOlderTarget_IsTheOneThatGoesOn()
+    {
+        var busy = Node(2, 3, runs: 2);
+
+        AssertSets("cp2", 4, State(4, Node(1, 2), busy, Node(3, 2)));
+        AssertSets("cp2", 4, State(4, Node(1, 2, ready: false), busy));
+        AssertSets("cp2", 4, State(4, Node(1, 2), busy with { SawTarget = false }));
+        AssertSets("cp2", 4, State(4, Node(1, 2), busy with { KubeletRuns = false }));
+    }
+
+    [Fact]
+    public void Next_BusyNodeWithOlderTargetCannotGoOn_DelaysOnlyItself()
+    {
+        var busy = Node(1, 3, runs: 2);
+
+        AssertSets("cp2", 4, State(4, busy with { Reachable = false }, Node(2, 2)));
+        AssertSets("cp2", 4, State(4, busy with { KubeletRuns = false, IsHeldUp = true }, Node(2, 2)));
+    }
+
+    [Fact]
+    public void Next_TwoAreBusyWithOlderTargets_Waits() =>
+        AssertWaits("cp1, cp2 are applying older", State(4, Node(1, 3, runs: 2), Node(2, 3, runs: 2), Node(3, 2)));
 
     [Fact]
     public void Next_CommittedButNotReady_Waits() => AssertWaits("not ready", State(3, Node(1, 3, ready: false), Node(2, 2)));
@@ -77,6 +105,10 @@ public class RolloutPlannerTests
 
     [Fact]
     public void Next_SilentNode_DelaysOnlyItself() => AssertSets("cp2", 3, State(3, Node(1, 2, reachable: false), Node(2, 2), Node(3, 2)));
+
+    [Fact]
+    public void Next_NodeWentSilentAfterItCommitted_DelaysNobody() =>
+        AssertSets("cp2", 3, State(3, Node(1, 3, ready: false, reachable: false), Node(2, 2)));
 
     [Fact]
     public void Next_OnlySilentNodesAreLeft_Waits() =>
@@ -120,9 +152,11 @@ public class RolloutPlannerTests
     public void Next_EtcdRestarts_AsTheGateAllows(bool first, bool second, bool third, string expected) =>
         AssertSets(expected, 200, State(200, Node(1, 100), Node(2, 100), Node(3, 100)) with { Gate = FreeGate(first, second, third) });
 
-    [Fact]
-    public void Next_EtcdRestartsAndNobodyLooked_Waits() =>
-        AssertWaits("not been checked", State(200, Node(1, 100), Node(2, 100), Node(3, 100)));
+    [Theory]
+    [InlineData(100)]
+    [InlineData(200)] // its target has the new etcd, but it does not run that yet
+    public void Next_EtcdRestartsAndNobodyLooked_Waits(long target) =>
+        AssertWaits("not been checked", State(201, Node(1, target, runs: 100), Node(2, 100), Node(3, 100)));
 
     [Fact]
     public void Next_TwoVoters_OnlyWithAllowOutage()
