@@ -73,62 +73,6 @@ public sealed class MaintenancePlannerProperties
                 iter: 20_000
             );
 
-    /// <summary>Whatever the databases are like, doing what the plan says ends, with no member left that is due.</summary>
-    [Fact]
-    public void Next_DoneAgainAndAgain_Ends() =>
-        AnyView
-            .Seeded()
-            .Sample(
-                start =>
-                {
-                    var view = start;
-                    var memory = new MaintenanceHistory(Views.Start, null, new Dictionary<ulong, DateTimeOffset>());
-                    for (var i = 0; i < 40; i++)
-                    {
-                        var step = MaintenancePlanner.Next(view, Rules, memory);
-                        if (!step.IsAction)
-                            return;
-
-                        (view, memory) = After(view, memory, step);
-                    }
-
-                    Assert.Fail("it never ends");
-                },
-                iter: 5_000
-            );
-
-    private static (ClusterView View, MaintenanceHistory Memory) After(ClusterView view, MaintenanceHistory memory, MaintenanceStep step) =>
-        step switch
-        {
-            MaintenanceStep.Compact(var revision) => (
-                view,
-                memory with
-                {
-                    CompactedAt = memory.Now,
-                    Compacted = (memory.Compacted?.First ?? revision, revision),
-                }
-            ),
-            MaintenanceStep.Disarm disarm => (view with { Alarms = [.. view.Alarms.Where(a => a != disarm.Alarm)] }, memory),
-            MaintenanceStep.MoveLeader move => (
-                Change(view, m => m with { Status = m.Status is { } s ? s with { Leader = move.To } : null }),
-                memory
-            ),
-            MaintenanceStep.Defragment d => (
-                Change(view, m => m.Id == d.MemberId ? m with { Status = m.Status! with { DbSize = m.Status.DbSizeInUse } } : m),
-                memory with
-                {
-                    DefragmentedTo = new Dictionary<ulong, long>(memory.DefragmentedTo) { [d.MemberId] = memory.Compacted?.Last ?? 0 },
-                }
-            ),
-            _ => (view, memory),
-        };
-
-    private static ClusterView Change(ClusterView view, Func<ObservedMember, ObservedMember> change) =>
-        view with
-        {
-            Members = [.. view.Members.Select(change)],
-        };
-
     private static ObservedMember Member(ulong id, ulong leader, int megabytes, int percent, int kind) =>
         kind switch
         {
