@@ -36,20 +36,6 @@ public sealed class ApplySimulationTests : IDisposable
     }
 
     [Fact]
-    public async Task NewRevision_ApiServerChanged_ComesUpBesideTheOldOne()
-    {
-        await _node.AfterFirstRevisionAsync();
-        _node.Offer(SecondRevision.ApiServerChanged);
-
-        await _node.ConvergeAsync();
-
-        Assert.Equal(ApiServerPortSwitch.Second, _node.Node.Slots.Current);
-        Assert.NotNull(_node.Node.Running("kube-apiserver-r2"));
-        Assert.False(File.Exists(_node.Paths.Manifest("kube-apiserver-r1")));
-        Assert.Empty(_node.Node.Violations);
-    }
-
-    [Fact]
     public async Task NewRevision_EverythingChanged_IsAppliedInOrderAndByTheNewAgentInTheEnd()
     {
         await _node.AfterFirstRevisionAsync();
@@ -85,6 +71,9 @@ public sealed class ApplySimulationTests : IDisposable
             ],
             _node.Steps.Skip(from)
         );
+        Assert.Equal(ApiServerPortSwitch.Second, _node.Node.Slots.Current);
+        Assert.NotNull(_node.Node.Running("kube-apiserver-r2"));
+        Assert.False(File.Exists(_node.Paths.Manifest("kube-apiserver-r1")));
         Assert.Empty(_node.Node.Violations);
     }
 
@@ -134,7 +123,7 @@ public sealed class ApplySimulationTests : IDisposable
     }
 
     [Fact]
-    public async Task FailedRevision_ContainerEnded_ReasonHasItsExitCodeAndLastLines()
+    public async Task FailedRevision_ContainerEnded_QuotesItAndIsRetriedWithoutTheKubeletsBackOff()
     {
         await _node.AfterFirstRevisionAsync();
         _node.Node.Crashing.Add("kube-apiserver-r2");
@@ -144,56 +133,38 @@ public sealed class ApplySimulationTests : IDisposable
         );
         _node.Offer(SecondRevision.ApiServerChanged);
 
-        await _node.UntilAsync(() => _node.State.Failed == 2);
+        await _node.UntilFallenBackAsync(from: 2);
 
         Assert.Contains("exit code 3", _node.State.FailureReason, StringComparison.Ordinal);
         Assert.Contains("unknown flag: --nonsense", _node.State.FailureReason, StringComparison.Ordinal);
+
+        _node.Node.Crashing.Clear();
+        await _node.RollOutAsync(SecondRevision.ApiServerChanged, retry: 1);
+
+        Assert.Equal(2, _node.State.LastGood);
+        Assert.Equal(0, _node.Node.Pods.Single(pod => pod.Name == "kube-apiserver-r2").Attempt);
+        Assert.Empty(_node.Node.Violations);
     }
 
     [Fact]
-    public async Task FailedRevision_NobodyAsks_IsNotTriedAgain()
+    public async Task FailedRevision_IsTriedAgainOnlyWhenRetryIsRaised()
     {
         await FailAsync();
         var starts = _node.Node.Starts["kube-apiserver-r2"];
         _node.Node.Broken.Clear();
-
         await _node.ConvergeAsync();
 
         Assert.Equal(starts, _node.Node.Starts["kube-apiserver-r2"]);
-        Assert.Equal(1, _node.State.LastGood);
-    }
-
-    [Fact]
-    public async Task FailedRevision_RetryIsRaised_IsTriedAgain()
-    {
-        await FailAsync();
-        _node.Node.Broken.Clear();
-        Assert.Equal(2, _node.Report!.Node.Status!.FailedRevision);
-        _node.Offer(SecondRevision.ApiServerChanged, retry: 1);
+        Assert.Equal((1, 2), (_node.State.LastGood, _node.Report!.Node.Status!.FailedRevision));
 
         // While it is tried again it has not failed: the operator must not take the old failure for a new one.
+        _node.Offer(SecondRevision.ApiServerChanged, retry: 1);
         await _node.TurnAsync();
         Assert.Null(_node.Report!.Node.Status!.FailedRevision);
         await _node.ConvergeAsync();
 
         Assert.Equal(2, _node.State.LastGood);
         Assert.Null(_node.State.Failed);
-    }
-
-    [Fact]
-    public async Task FailedRevision_ItCrashedAndRetryIsRaised_StartsWithoutTheKubeletsBackOff()
-    {
-        await _node.AfterFirstRevisionAsync();
-        _node.Node.Crashing.Add("kube-apiserver-r2");
-        _node.Offer(SecondRevision.ApiServerChanged);
-        await _node.UntilFallenBackAsync(from: 2);
-        _node.Node.Crashing.Clear();
-
-        await _node.RollOutAsync(SecondRevision.ApiServerChanged, retry: 1);
-
-        Assert.Equal(2, _node.State.LastGood);
-        Assert.Equal(0, _node.Node.Pods.Single(pod => pod.Name == "kube-apiserver-r2").Attempt);
-        Assert.Empty(_node.Node.Violations);
     }
 
     [Fact]
@@ -249,41 +220,23 @@ public sealed class ApplySimulationTests : IDisposable
         Assert.Empty(_node.Node.Violations);
     }
 
-    [Fact]
-    public async Task MemberRemovedFromTheCluster_DataIsArchivedAndTheNodeJoinsAnew()
+    [Theory]
+    [InlineData(nameof(EtcdMemberListState.NotListed), false)]
+    [InlineData(nameof(EtcdMemberListState.Voter), true)]
+    public async Task MemberRemovedOrDataForeign_OnceAQuorumAnswers_DataIsArchivedAndTheNodeJoinsAnew(string listed, bool isForeignData)
     {
         await _node.AfterFirstRevisionAsync();
-        _node.Node.Etcd.Listed = EtcdMemberListState.NotListed;
-
-        await _node.ConvergeAsync();
-
-        Assert.Equal(1, _node.Node.Etcd.Archived);
-        Assert.Equal(EtcdMemberListState.Voter, _node.Node.Etcd.Listed);
-        Assert.Empty(_node.Node.Violations);
-    }
-
-    [Fact]
-    public async Task ForeignData_QuorumAnswers_IsArchivedAndTheNodeJoinsAnew()
-    {
-        await _node.AfterFirstRevisionAsync();
-        _node.Node.Etcd.IsForeignData = true;
-
-        await _node.ConvergeAsync();
-
-        Assert.Equal(1, _node.Node.Etcd.Archived);
-        Assert.Empty(_node.Node.Violations);
-    }
-
-    [Fact]
-    public async Task ForeignData_NoQuorumAnswers_IsLeftWhereItIs()
-    {
-        await _node.AfterFirstRevisionAsync();
-        _node.Node.Etcd.IsForeignData = true;
-        _node.Node.Etcd.HasQuorum = false;
+        var etcd = _node.Node.Etcd;
+        (etcd.Listed, etcd.IsForeignData, etcd.HasQuorum) = (Enum.Parse<EtcdMemberListState>(listed), isForeignData, false);
         await _node.TurnsAsync(200);
 
-        Assert.Equal(0, _node.Node.Etcd.Archived);
-        Assert.Equal(AgentPhases.Degraded, _node.Report!.Node.Status!.Phase);
+        Assert.Equal((0, AgentPhases.Degraded), (etcd.Archived, _node.Report!.Node.Status!.Phase));
+
+        etcd.HasQuorum = true;
+        await _node.ConvergeAsync();
+
+        Assert.Equal((1, EtcdMemberListState.Voter), (etcd.Archived, etcd.Listed));
+        Assert.Empty(_node.Node.Violations);
     }
 
     [Fact]

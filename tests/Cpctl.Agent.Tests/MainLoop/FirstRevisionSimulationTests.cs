@@ -27,6 +27,10 @@ public sealed class FirstRevisionSimulationTests : IDisposable
             _node.Node.Alive.Select(pod => pod.Name).Where(name => name != ManifestFile.BootstrapEtcd).Order(StringComparer.Ordinal)
         );
         Assert.Empty(_node.Node.Violations);
+
+        // What is missing starts before etcd has joined.
+        var steps = _node.Steps.ToList();
+        Assert.InRange(steps.IndexOf("start kube-scheduler"), 0, steps.IndexOf("write the etcd member's identity"));
     }
 
     [Fact]
@@ -41,20 +45,15 @@ public sealed class FirstRevisionSimulationTests : IDisposable
     }
 
     [Fact]
-    public async Task FirstRevision_AfterBootstrap_StartsWhatIsMissingBeforeEtcdHasJoined()
+    public async Task BootstrapLeftovers_BootstrapDiedAfterTheHandOver_AreArchivedOnceItsMemberIsGone()
     {
-        _node.AfterBootstrap();
+        await _node.AfterBootstrap().ConvergeAsync();
 
+        Assert.True(File.Exists(_node.Paths.Manifest(ManifestFile.BootstrapEtcd)));
+        Assert.True(Directory.Exists(_node.Paths.BootstrapEtcdDataDirectory));
+
+        _node.Node.Etcd.BootstrapMember = false;
         await _node.ConvergeAsync();
-
-        var steps = _node.Steps.ToList();
-        Assert.True(steps.IndexOf("start kube-scheduler") < steps.IndexOf("write the etcd member's identity"));
-    }
-
-    [Fact]
-    public async Task BootstrapLeftovers_BootstrapDiedAfterTheHandOver_AreArchivedByTheAgent()
-    {
-        await _node.AfterFirstRevisionAsync();
 
         Assert.False(File.Exists(_node.Paths.BootstrapEtcdEndpointFile));
         Assert.False(File.Exists(_node.Paths.Manifest(ManifestFile.BootstrapEtcd)));
@@ -64,20 +63,14 @@ public sealed class FirstRevisionSimulationTests : IDisposable
     }
 
     [Fact]
-    public async Task BootstrapLeftovers_MemberIsStillListed_AreKept()
-    {
-        _node.AfterBootstrap();
-
-        await _node.ConvergeAsync();
-
-        Assert.True(File.Exists(_node.Paths.Manifest(ManifestFile.BootstrapEtcd)));
-        Assert.True(Directory.Exists(_node.Paths.BootstrapEtcdDataDirectory));
-    }
-
-    [Fact]
     public async Task FirstRevision_AfterJoin_StartsTheApiServerOnceItsMemberVotes()
     {
         _node.AfterJoin();
+
+        // etcd's pod comes before its identity, and must be able to mount that file's directory.
+        await _node.UntilAsync(() => File.Exists(_node.Paths.Manifest("etcd-r1")));
+        Assert.False(_node.Node.Etcd.HasIdentity);
+        Assert.True(Directory.Exists(Path.GetDirectoryName(_node.Paths.MembershipFile)));
 
         await _node.UntilAsync(() => _node.Node.Running("kube-apiserver-r1") is not null);
 
@@ -89,17 +82,6 @@ public sealed class FirstRevisionSimulationTests : IDisposable
         Assert.Equal(ApiServerPortSwitch.First, _node.Node.Slots.Current);
         Assert.All(_node.Node.Starts, start => Assert.Equal(1, start.Value));
         Assert.Empty(_node.Node.Violations);
-    }
-
-    [Fact]
-    public async Task FirstRevision_AfterJoin_EtcdsPodCanMountTheDirectoryOfItsIdentity()
-    {
-        _node.AfterJoin();
-
-        await _node.UntilAsync(() => File.Exists(_node.Paths.Manifest("etcd-r1")));
-
-        Assert.False(_node.Node.Etcd.HasIdentity);
-        Assert.True(Directory.Exists(Path.GetDirectoryName(_node.Node.Paths.MembershipFile)));
     }
 
     public void Dispose() => _node.Dispose();

@@ -88,29 +88,18 @@ public sealed class KubeletBinarySimulationTests : IDisposable
         Assert.Equal(image, _node.Report!.Node.Status!.Kubelet!.Image);
     }
 
-    [Fact]
-    public async Task NewKubelet_ImageHasNone_NothingIsRestarted()
+    [Theory]
+    [InlineData("opt/kubelet", false, "it has no file /usr/local/bin/kubelet or ")]
+    [InlineData("usr/local/bin/kubelet", true, "can't start a kubelet from an image")]
+    public async Task NewKubelet_ImageOrUnitIsUnfit_IsRefusedBeforeAnythingChanges(string place, bool hasEarlierUnit, string reason)
     {
-        await _node.AfterFirstRevisionAsync();
-        _node.Node.Images.Place = "opt/kubelet";
-        Offer(Simulation.First, "v1.20.3");
-
-        await _node.UntilAsync(() => _node.State.Failed == 2);
-
-        Assert.Contains("it has no file /usr/local/bin/kubelet or ", _node.State.FailureReason, StringComparison.Ordinal);
-        Assert.DoesNotContain("write the kubelet's configuration", _node.Steps);
-    }
-
-    [Fact]
-    public async Task NewKubelet_UnitOfAnEarlierRelease_IsRefusedBeforeAnythingChanges()
-    {
-        _node.Node.HasEarlierUnit = true;
+        (_node.Node.Images.Place, _node.Node.HasEarlierUnit) = (place, hasEarlierUnit);
         await _node.AfterFirstRevisionAsync();
         Offer(Simulation.First, "v1.20.3");
 
         await _node.UntilAsync(() => _node.State.Failed == 2);
 
-        Assert.Contains("can't start a kubelet from an image", _node.State.FailureReason, StringComparison.Ordinal);
+        Assert.Contains(reason, _node.State.FailureReason, StringComparison.Ordinal);
         Assert.DoesNotContain("write the kubelet's configuration", _node.Steps);
     }
 

@@ -37,19 +37,8 @@ public sealed class KubeletSimulationTests : IDisposable
         await _node.ConvergeAsync();
 
         Assert.Equal(2, _node.State.LastGood);
+        Assert.DoesNotContain("check that the kubelet starts pods", _node.Steps);
         Assert.Empty(_node.Node.Violations);
-    }
-
-    [Fact]
-    public async Task NewRevision_ItsKubeletConfigurationIsBad_IsHeldAgainstIt()
-    {
-        await _node.AfterFirstRevisionAsync();
-        _node.Node.KubeletFailsWith = text => text.Contains("maxPods", StringComparison.Ordinal);
-        _node.Offer(KubeletChanged);
-
-        await _node.UntilAsync(() => _node.State.Failed == 2);
-
-        Assert.Contains("the kubelet is not healthy", _node.State.FailureReason, StringComparison.Ordinal);
     }
 
     /// <summary>An edit during the trial makes another revision with the same files, and does not prove them.</summary>
@@ -85,7 +74,7 @@ public sealed class KubeletSimulationTests : IDisposable
     }
 
     [Fact]
-    public async Task NewRevision_KubeletAnswersAndStartsNoPod_GoesBackWithoutAnApi()
+    public async Task NewRevision_KubeletAnswersAndStartsNoPod_GoesBackWithoutAnApiAndIsProvedAtARetry()
     {
         await OfferKubeletThatStartsNothingAsync();
         await _node.TurnAsync();
@@ -101,6 +90,11 @@ public sealed class KubeletSimulationTests : IDisposable
         Assert.Equal(1, _node.State.LastGood);
         Assert.DoesNotContain("maxPods", File.ReadAllText(_node.Paths.KubeletConfigFile), StringComparison.Ordinal);
         Assert.False(File.Exists(_node.Paths.Manifest(KubeletTestPodManifest.PodName)));
+
+        (_node.Api.IsDown, _node.Node.KubeletStartsNothingWith) = (false, _ => false);
+        await _node.RollOutAsync(KubeletChanged, retry: 1);
+
+        Assert.Equal(2, _node.State.LastGood);
         Assert.Empty(_node.Node.Violations);
     }
 
@@ -167,45 +161,10 @@ public sealed class KubeletSimulationTests : IDisposable
 
         Assert.Equal(2, _node.State.LastGood);
         Assert.Contains("note that the kubelet starts pods", _node.Steps);
+        Assert.Equal(FileModes.Secret, File.GetUnixFileMode(_node.Paths.KubeletConfigFile));
         AssertNoTrial();
         Assert.False(File.Exists(_node.Paths.Manifest(KubeletTestPodManifest.PodName)));
         Assert.Empty(_node.Node.Violations);
-    }
-
-    [Fact]
-    public async Task NewRevision_KubeletIsUnchanged_NeedsNoProof()
-    {
-        await _node.AfterFirstRevisionAsync();
-        _node.Offer(Simulation.Next(Simulation.First, spec => spec with { Version = "v1.20.3" }));
-
-        await _node.ConvergeAsync();
-
-        Assert.Equal(2, _node.State.LastGood);
-        Assert.DoesNotContain("check that the kubelet starts pods", _node.Steps);
-    }
-
-    [Fact]
-    public async Task NewRevision_FailedForTheKubeletAndTriedAgain_IsProvedAnew()
-    {
-        await OfferKubeletThatStartsNothingAsync();
-        await _node.UntilFallenBackAsync(from: 2);
-
-        _node.Node.KubeletStartsNothingWith = _ => false;
-        await _node.RollOutAsync(KubeletChanged, retry: 1);
-
-        Assert.Equal(2, _node.State.LastGood);
-        Assert.Empty(_node.Node.Violations);
-    }
-
-    [Fact]
-    public async Task NewRevision_KubeletsFiles_AreForRootAlone()
-    {
-        await _node.AfterFirstRevisionAsync();
-        _node.Offer(KubeletChanged);
-
-        await _node.ConvergeAsync();
-
-        Assert.Equal(FileModes.Secret, File.GetUnixFileMode(_node.Paths.KubeletConfigFile));
     }
 
     private static KubeletSpec MaxPods(int count) => new() { Configuration = new JsonObject { ["maxPods"] = count } };

@@ -43,19 +43,27 @@ public sealed class LastingFailureTests
         Assert.Equal(failed, simulation.State.Failed);
     }
 
-    [Fact]
-    public async Task Turn_AStepKeepsFailing_IsReportedWithTheStepAndTheError()
+    /// <summary>A disk that is full: what the agent does fails, and so does writing down that it failed.</summary>
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public async Task Turn_JournalCannotBeWritten_IsReportedWithTheStepAndWorksWhenItCanAgain(long revision)
     {
         using var simulation = new Simulation();
-        await simulation.AfterFirstRevisionAsync();
+        await (revision == 1 ? simulation.AfterBootstrap().TurnsAsync(1) : simulation.AfterFirstRevisionAsync());
         Assert.Empty(simulation.Failures.Lasting);
         simulation.BreakJournal();
-        simulation.Offer(Simulation.Next(Simulation.First, spec => spec, "cpctl:next"));
+        simulation.Offer(revision == 1 ? Simulation.First : Simulation.Next(Simulation.First, spec => spec, "cpctl:next"));
 
-        await simulation.UntilAsync(() => simulation.Failures.Lasting.Count > 0);
+        await simulation.TurnsAsync(50);
 
         var failure = Assert.Single(simulation.Failures.Lasting);
         Assert.Equal("changing the node", failure.Activity);
         Assert.Contains(": Cannot access a", failure.Error, StringComparison.Ordinal);
+
+        simulation.Kill();
+        await simulation.ConvergeAsync();
+        Assert.Equal(revision, simulation.State.LastGood);
+        Assert.Empty(simulation.Node.Violations);
     }
 }

@@ -25,17 +25,6 @@ public sealed class MissingImageTests : IDisposable
     public void Dispose() => _node.Dispose();
 
     [Fact]
-    public async Task NewRevision_ImageCannotBeHad_IsAFaultBeforeTheRevisionFails()
-    {
-        await OfferUpgradeWithoutItsImageAsync();
-
-        await _node.UntilAsync(() => _node.Failures.Lasting.Any(failure => !failure.IsNotice), limit: 45);
-
-        Assert.Contains(Image, Assert.Single(_node.Failures.Lasting).Error, StringComparison.Ordinal);
-        Assert.Null(_node.State.Failed);
-    }
-
-    [Fact]
     public async Task StoppedPod_LostItsImage_IsAFaultUntilTheImageIsBack()
     {
         const string Running = "registry.k8s.io/kube-scheduler:v1.20.2";
@@ -53,12 +42,15 @@ public sealed class MissingImageTests : IDisposable
     }
 
     [Fact]
-    public async Task NewRevision_ImageCannotBeHad_TouchesNothingAndFails()
+    public async Task NewRevision_ImageCannotBeHad_IsAFaultAndThenFailsWithNothingTouched()
     {
-        await _node.AfterFirstRevisionAsync();
+        await OfferUpgradeWithoutItsImageAsync();
         var before = _node.Node.Alive.Select(pod => pod.Id).ToList();
-        _node.Node.AbsentImages.Add(Image);
-        _node.Offer(Upgrade);
+
+        await _node.UntilAsync(() => _node.Failures.Lasting.Any(failure => !failure.IsNotice), limit: 45);
+
+        Assert.Contains(Image, Assert.Single(_node.Failures.Lasting).Error, StringComparison.Ordinal);
+        Assert.Null(_node.State.Failed);
 
         await _node.UntilFallenBackAsync(from: 2);
 

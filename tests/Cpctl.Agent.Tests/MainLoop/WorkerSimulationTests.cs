@@ -37,14 +37,6 @@ public sealed class WorkerSimulationTests : IDisposable
         );
     }
 
-    [Fact]
-    public void Follow_FirstSettings_AreRevisionOne()
-    {
-        _api.Follow(ControlPlane("v1.20.2", running: null));
-
-        Assert.Equal(1, _api.Node!.Spec.TargetRevision);
-    }
-
     [Theory]
     [InlineData("v1.20.2")] // the same files
     [InlineData("v1.28.4")] // not every control-plane node runs it yet
@@ -208,6 +200,7 @@ public sealed class WorkerSimulationTests : IDisposable
     private async Task StageFirstAsync()
     {
         _api.Follow(ControlPlane("v1.20.2", running: null));
+        Assert.Equal(1, _api.Node!.Spec.TargetRevision);
         _staged.Stage(await _api.GetRevisionAsync(1, TestContext.Current.CancellationToken), 6444, previous: null);
         _memory.Update(state => state with { Desired = 1 });
     }

@@ -31,11 +31,14 @@ public sealed class RevisionReverterTests : IDisposable
     public void Dispose() => _node.Dispose();
 
     [Fact]
-    public async Task Undo_CommittedRevision_NodeRunsTheOneBeforeAndTakesTheNext()
+    public async Task Undo_CommittedRevision_GoesBackOnceAndTakesTheNext()
     {
         await WithSecondRevisionAsync(ServerChanged);
 
+        Assert.Null(_node.Undo(dryRun: true));
         Assert.Null(_node.Undo());
+        Assert.Contains("already", _node.Undo(dryRun: true), StringComparison.Ordinal);
+        Assert.Contains("already", _node.Undo(), StringComparison.Ordinal);
         await _node.ConvergeAsync();
 
         Assert.Equal((1L, 2L), (_node.State.LastGood, _node.State.Failed));
@@ -48,17 +51,6 @@ public sealed class RevisionReverterTests : IDisposable
 
         Assert.Equal(3, _node.State.LastGood);
         Assert.Empty(_node.Node.Violations);
-    }
-
-    [Fact]
-    public async Task Undo_Twice_IsRefused()
-    {
-        await WithSecondRevisionAsync(ServerChanged);
-
-        Assert.Null(_node.Undo(dryRun: true));
-        Assert.Null(_node.Undo());
-        Assert.Contains("already", _node.Undo(dryRun: true), StringComparison.Ordinal);
-        Assert.Contains("already", _node.Undo(), StringComparison.Ordinal);
     }
 
     [Fact]
