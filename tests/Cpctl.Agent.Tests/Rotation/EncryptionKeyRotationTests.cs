@@ -6,23 +6,6 @@ namespace Cpctl.Agent.Tests.Rotation;
 [Trait("Category", "Unit")]
 public sealed class EncryptionKeyRotationTests
 {
-    [Fact]
-    [Trait("Category", "Long")]
-    public async Task RotateEncryption_Asked_EncryptsEverythingAnewBeforeTheOldKeyGoes()
-    {
-        using var simulation = await SimulatedRotation.CreateAsync(3);
-        simulation.Use(simulation.Nodes[0], 1);
-        simulation.Use(simulation.Nodes[1], 2);
-        simulation.Request(RotationName.Encryption);
-        await simulation.SettleAsync();
-
-        Assert.Equal(RotationStepNames.Complete, simulation.Rotation!.Step);
-        var key = simulation.Nodes[0].Signers.Encryption;
-        Assert.NotEqual(simulation.Initial.Encryption.Active.Name, key.Active.Name);
-        Assert.Equal([key.Active.Name], simulation.Values.EncryptionKeysOf("secrets"));
-        Assert.All(simulation.Nodes, node => Assert.Equal([key.Active.Name], node.Loaded!.Decrypts));
-    }
-
     /// <summary>At each step in between, every API server reads everything: <see cref="SimulatedRotation.AssertTrust"/>.</summary>
     [Fact]
     [Trait("Category", "Long")]
@@ -44,11 +27,13 @@ public sealed class EncryptionKeyRotationTests
         Assert.Equal((RotationStepNames.Complete, RotationName.Encryption), (simulation.Rotation!.Step, simulation.Rotation.Name));
         Assert.Equal([key.Active.Name], simulation.Values.EncryptionKeysOf("configmaps"));
         Assert.Equal([key.Active.Name], simulation.Values.EncryptionKeysOf("secrets"));
+        Assert.NotEqual(simulation.Initial.Encryption.Active.Name, key.Active.Name);
 
         simulation.Encrypt();
         await simulation.SettleAsync();
 
         Assert.Equal([LoadedKeys.Plain], simulation.Values.EncryptionKeysOf("configmaps"));
+        Assert.All(simulation.Nodes, node => Assert.Equal([node.Signers.Encryption.Active.Name], node.Loaded!.Decrypts));
         Assert.All(simulation.Nodes, node => Assert.Equal(["secrets"], node.Loaded!.Providers.Keys));
         var generation = simulation.Nodes[0].Signers.Generation;
         await simulation.WorkAsync(rounds: 3);

@@ -11,14 +11,17 @@ namespace Cpctl.Agent.Tests.Rotation;
 public sealed class ProvidedAuthorityTests
 {
     [Theory]
-    [InlineData(RotationName.Etcd, CaKind.Etcd, Traits = ["Category", "Full"])]
-    [InlineData(RotationName.FrontProxy, CaKind.FrontProxy, Traits = ["Category", "Full"])]
-    [InlineData(RotationName.Cluster, CaKind.Cluster)]
-    public async Task Rotate_Provided_EndsWithItAlone(string name, CaKind kind)
+    [InlineData(RotationName.Etcd, CaKind.Etcd, false, Traits = ["Category", "Full"])]
+    [InlineData(RotationName.FrontProxy, CaKind.FrontProxy, false, Traits = ["Category", "Full"])]
+    [InlineData(RotationName.Cluster, CaKind.Cluster, false)]
+    [InlineData(RotationName.Etcd, CaKind.Etcd, true)]
+    public async Task Rotate_Provided_EndsWithItAlone(string name, CaKind kind, bool operatorDiesAfterPublishing)
     {
         using var simulation = await SimulatedRotation.CreateAsync(3);
         var brought = Make(simulation, kind);
         await simulation.RequestAsync(name, brought);
+        if (operatorDiesAfterPublishing)
+            await simulation.RotateAndDieAsync();
         await simulation.SettleAsync();
 
         Assert.Equal(RotationStepNames.Complete, simulation.Rotation!.Step);
@@ -39,20 +42,6 @@ public sealed class ProvidedAuthorityTests
         var key = Convert.FromBase64String(string.Concat(brought.Key.ToPem().Split('\n').Where(ring => !ring.StartsWith('-'))));
         Assert.All(secret.Data.Values, box => Assert.Equal(-1, box.AsSpan().IndexOf(key.AsSpan(key.Length / 2, 16))));
         Assert.All(secret.Data.Values, box => Assert.Equal(-1, box.AsSpan().IndexOf("PRIVATE KEY"u8)));
-    }
-
-    [Fact]
-    public async Task Rotate_OperatorKilledAfterPublishing_GoesOnWithWhatWasProvided()
-    {
-        using var simulation = await SimulatedRotation.CreateAsync(3);
-        var brought = Make(simulation, CaKind.Etcd);
-        await simulation.RequestAsync(RotationName.Etcd, brought);
-        await simulation.RotateAndDieAsync();
-        await simulation.SettleAsync();
-
-        Assert.Equal(RotationStepNames.Complete, simulation.Rotation!.Step);
-        Assert.All(simulation.Nodes, node => Assert.Equal(brought.Fingerprint, node.Signers.Etcd.Active.Fingerprint));
-        Assert.Null(await simulation.ProvidedAsync());
     }
 
     [Fact]

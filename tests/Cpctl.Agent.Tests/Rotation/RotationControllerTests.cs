@@ -12,15 +12,6 @@ namespace Cpctl.Agent.Tests.Rotation;
 public sealed class RotationControllerTests
 {
     [Fact]
-    public async Task Rotate_NothingAsked_WritesNothing()
-    {
-        using var simulation = await SimulatedRotation.CreateAsync(1);
-        var before = simulation.Cluster.Kubernetes.Writes.Count;
-        await simulation.RotateAsync();
-        Assert.Equal(before, simulation.Cluster.Kubernetes.Writes.Count);
-    }
-
-    [Fact]
     public async Task Rotate_SecretWasRecreatedWithoutANode_PublishesNothingUntilTheNodeHasItsCopy()
     {
         using var simulation = await SimulatedRotation.CreateAsync(2);
@@ -42,9 +33,14 @@ public sealed class RotationControllerTests
     [InlineData(RotationName.Etcd, CaKind.Etcd)]
     [InlineData(RotationName.FrontProxy, CaKind.FrontProxy)]
     [InlineData(RotationName.Cluster, CaKind.Cluster)]
-    public async Task Rotate_Asked_EndsWithTheNewAuthorityAlone(string name, CaKind kind)
+    public async Task Rotate_OnlyWhenAsked_EndsWithTheNewAuthorityAloneAndTellsNoKey(string name, CaKind kind)
     {
         using var simulation = await SimulatedRotation.CreateAsync(3);
+        var api = simulation.Cluster.Kubernetes;
+        var writes = api.Writes.Count;
+        await simulation.RotateAsync();
+        Assert.Equal(writes, api.Writes.Count);
+
         simulation.Request(name);
         await simulation.SettleAsync();
 
@@ -59,6 +55,10 @@ public sealed class RotationControllerTests
                 Assert.Equal(simulation.Initial[other].Active.Fingerprint, node.Signers[other].Active.Fingerprint)
             );
         }
+
+        var events = await api.ListAsync(ResourceTypes.Events, "default", null, TestContext.Current.CancellationToken);
+        Assert.Equal(4, events.Items.Count(progress => progress.Reason?.StartsWith("Rotation", StringComparison.Ordinal) == true));
+        AssertTellsNoKey(simulation);
     }
 
     /// <summary>`kubectl replace --force`, or a tool that deletes and creates: the request comes along, the status does not.</summary>
@@ -181,34 +181,15 @@ public sealed class RotationControllerTests
         });
     }
 
-    [Fact]
-    public async Task Rotate_Done_TellsNoKeyAnywhere()
+    private static void AssertTellsNoKey(SimulatedRotation simulation)
     {
-        using var simulation = await SimulatedRotation.CreateAsync(2);
-        simulation.Request(RotationName.Etcd);
-        await simulation.SettleAsync();
         var told = simulation.Cluster.Kubernetes.Everything();
-        foreach (var node in simulation.Nodes)
-        {
-            foreach (
-                var key in Enum.GetValues<CaKind>()
-                    .SelectMany(kind => node.Signers[kind].Trusted)
-                    .Select(authority => authority.Key.ToPem())
-            )
-            {
-                Assert.DoesNotContain(key.Split('\n')[1], told, StringComparison.Ordinal);
-            }
-        }
+        var authorities = simulation.Nodes.SelectMany(node => Enum.GetValues<CaKind>().SelectMany(kind => node.Signers[kind].Trusted));
+        Assert.All(authorities, authority => Assert.DoesNotContain(authority.Key.ToPem().Split('\n')[1], told, StringComparison.Ordinal));
 
         // Neither as text nor as the base64 of a Secret, at whatever offset it begins.
         Assert.All(["PRIVATE KEY", "UFJJVkFURSBLRV", "BSSVZBVEUgS0VZ", "QUklWQVRFIEtFW"], mark =>
             Assert.DoesNotContain(mark, told, StringComparison.Ordinal)
-        );
-        Assert.Equal(
-            4,
-            (
-                await simulation.Cluster.Kubernetes.ListAsync(ResourceTypes.Events, "default", null, TestContext.Current.CancellationToken)
-            ).Items.Count(progress => progress.Reason?.StartsWith("Rotation", StringComparison.Ordinal) == true)
         );
     }
 }
