@@ -77,16 +77,6 @@ public sealed class ArchivePrunerTests : IDisposable
     }
 
     [Fact]
-    public void Look_PruneIsOff_NothingGoes()
-    {
-        PutTwoOldAndTwoRecent();
-        _controlPlane.Spec.Archives.Prune = false;
-        Prune();
-
-        Assert.Equal(4, Left.Count());
-    }
-
-    [Fact]
     public void Look_ACommandIsAtWork_NothingGoes()
     {
         PutTwoOldAndTwoRecent();
@@ -111,6 +101,7 @@ public sealed class ArchivePrunerTests : IDisposable
     private static Dictionary<string, Action<ArchivePrunerTests>> Changes { get; } =
         new(StringComparer.Ordinal)
         {
+            ["pruning is off"] = test => test._controlPlane.Spec.Archives.Prune = false,
             ["no report"] = test => test._report = null,
             ["an old report"] = test => test._report = test._report! with { Time = Now.AddMinutes(-2) },
             ["no API"] = test => test._report = test._report! with { ApiProblem = "refused" },

@@ -15,36 +15,20 @@ public sealed class ExpiredClientCertRestarterTests : IDisposable
     public void Dispose() => _node.Dispose();
 
     [Theory]
-    [InlineData(LeafDefect.Expired, "controller-manager", "kube-controller-manager")]
-    [InlineData(LeafDefect.Expired, "scheduler", "kube-scheduler")]
-    [InlineData(LeafDefect.Expired, "apiserver", null)]
-    [InlineData(LeafDefect.DueForRenewal, "scheduler", null)]
-    public async Task Restart_LeafOfAClient_StopsItOnlyAfterItHadExpired(LeafDefect found, string leaf, string? stopped)
+    [InlineData(LeafDefect.Expired, "controller-manager", "kube-controller-manager", false)]
+    [InlineData(LeafDefect.Expired, "scheduler", "kube-scheduler", false)]
+    [InlineData(LeafDefect.Expired, "kubelet-client", null, true)]
+    [InlineData(LeafDefect.Expired, "apiserver", null, false)]
+    [InlineData(LeafDefect.DueForRenewal, "scheduler", null, false)]
+    public async Task Restart_LeafOfAClient_OnlyAfterItHadExpired(LeafDefect found, string leaf, string? stopped, bool restartsKubelet)
     {
         await _node.AfterFirstRevisionAsync();
+        var cri = _node.Node.Cri;
+        var sut = new ExpiredClientCertRestarter(new PodObserver(cri, TestSpecs.Node.Name), cri, _node.Paths, NullLogger.Instance);
 
-        await RestartAsync(found, leaf);
+        await sut.RestartAsync([new LeafCheckResult(leaf, $"/{leaf}.crt", found, Certificate: null)], CancellationToken.None);
 
-        Assert.Equal(stopped is null ? [] : [stopped], _node.Node.Cri.Stopped);
-        Assert.False(File.Exists(_node.Paths.KubeletRestartFile));
+        Assert.Equal(stopped is null ? [] : [stopped], cri.Stopped);
+        Assert.Equal(restartsKubelet, File.Exists(_node.Paths.KubeletRestartFile));
     }
-
-    [Fact]
-    public async Task Restart_KubeletsHadExpired_AsksItsSupervisor()
-    {
-        await _node.AfterFirstRevisionAsync();
-
-        await RestartAsync(LeafDefect.Expired, "kubelet-client");
-
-        Assert.Empty(_node.Node.Cri.Stopped);
-        Assert.True(File.Exists(_node.Paths.KubeletRestartFile));
-    }
-
-    private Task RestartAsync(LeafDefect found, string leaf) =>
-        new ExpiredClientCertRestarter(
-            new PodObserver(_node.Node.Cri, TestSpecs.Node.Name),
-            _node.Node.Cri,
-            _node.Paths,
-            NullLogger.Instance
-        ).RestartAsync([new LeafCheckResult(leaf, $"/{leaf}.crt", found, Certificate: null)], CancellationToken.None);
 }

@@ -93,18 +93,6 @@ public sealed class LocalEndpointTests : IDisposable
     }
 
     [Fact]
-    public async Task Connect_NoServerIsReady_TriesAllTheSame()
-    {
-        var endpoint = Start();
-        _unready[UrlOf(_first)] = _unready[UrlOf(_second)] = true;
-        await endpoint.ProbeAsync(Cancellation);
-
-        await ConnectAsync(endpoint);
-
-        Own(await _first.AcceptAsync(Cancellation));
-    }
-
-    [Fact]
     public async Task Connect_NobodyIsThere_EndsAndWorksAsSoonAsSomebodyIs()
     {
         var port = ((IPEndPoint)_first.LocalEndPoint!).Port;
@@ -139,7 +127,7 @@ public sealed class LocalEndpointTests : IDisposable
     }
 
     [Fact]
-    public async Task Look_AllServersAreUnready_KeepsConnections()
+    public async Task Look_AllServersAreUnready_KeepsConnectionsAndMakesNewOnes()
     {
         var endpoint = Start();
         var client = await ConnectAsync(endpoint);
@@ -152,6 +140,8 @@ public sealed class LocalEndpointTests : IDisposable
         await endpoint.ProbeAsync(Cancellation);
 
         await PassAsync(server, client);
+        await ConnectAsync(endpoint);
+        Own(await _first.AcceptAsync(Cancellation));
     }
 
     [Fact]

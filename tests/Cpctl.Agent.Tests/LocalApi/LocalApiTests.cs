@@ -93,13 +93,14 @@ public sealed class LocalApiTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task StatusAsync_NoAgent_IsUnreachable()
+    public async Task StatusAndShutDown_NoAgent_AreUnreachableAtOnce()
     {
         using var client = new AgentSocketClient(new NodePaths(Path.Combine(_root.FullName, "elsewhere")));
 
-        var error = await Assert.ThrowsAsync<CpctlException>(() => client.StatusAsync(Cancellation));
+        var status = await Assert.ThrowsAsync<CpctlException>(() => client.StatusAsync(Cancellation));
+        var shutDown = await Assert.ThrowsAsync<CpctlException>(() => client.ShutDownAsync(TimeProvider.System, Cancellation));
 
-        Assert.Equal(ExitCode.Unreachable, error.Code);
+        Assert.Equal((ExitCode.Unreachable, ExitCode.Unreachable), (status.Code, shutDown.Code));
     }
 
     [Fact]
@@ -134,16 +135,6 @@ public sealed class LocalApiTests : IAsyncDisposable
         await client.ShutDownAsync(TimeProvider.System, Cancellation);
 
         Assert.Same(done, _view.Report);
-    }
-
-    [Fact]
-    public async Task ShutDownAsync_NoAgent_DoesNotWaitForOne()
-    {
-        using var client = new AgentSocketClient(new NodePaths(Path.Combine(_root.FullName, "elsewhere")));
-
-        var error = await Assert.ThrowsAsync<CpctlException>(() => client.ShutDownAsync(TimeProvider.System, Cancellation));
-
-        Assert.Equal(ExitCode.Unreachable, error.Code);
     }
 
     [Fact]

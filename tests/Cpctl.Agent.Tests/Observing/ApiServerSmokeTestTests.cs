@@ -27,9 +27,6 @@ public sealed class ApiServerSmokeTestTests
         };
 
     [Fact]
-    public async Task FaultAsync_ServesEverything_IsNone() => Assert.Null(await FaultAsync(present: 6444));
-
-    [Fact]
     public async Task FaultAsync_TakesAnothersPlace_Writes()
     {
         Assert.Null(await FaultAsync(present: 6444));

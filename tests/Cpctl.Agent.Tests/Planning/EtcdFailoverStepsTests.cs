@@ -50,12 +50,6 @@ public sealed class EtcdFailoverStepsTests
         Assert.Equal(new ApplyStep.RemoveManifest("etcd-r1") { DrainedContainer = old }, ApplyStepPlanner.Next(alone));
     }
 
-    [Theory]
-    [InlineData(ComponentNames.Etcd, true)]
-    [InlineData(ComponentNames.Scheduler, false)]
-    public void Next_RestartOnTheOnlyNode_DrainsEtcdAlone(string component, bool drains) =>
-        Assert.Equal(drains, Assert.IsType<ApplyStep.Restart>(ApplyStepPlanner.Next(Settled with { RestartNext = component })).Drains);
-
     [Fact]
     public void Next_JoiningNodesLearnerRuns_TheApiServerStartsOnceItVotes()
     {

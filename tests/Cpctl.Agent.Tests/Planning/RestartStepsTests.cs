@@ -10,11 +10,13 @@ namespace Cpctl.Agent.Tests.Planning;
 [Trait("Category", "Unit")]
 public sealed class RestartStepsTests
 {
-    [Fact]
-    public void Next_Asked_RestartsTheComponentOfASettledNode()
+    [Theory]
+    [InlineData(ComponentNames.Etcd, true)]
+    [InlineData(ComponentNames.Scheduler, false)]
+    public void Next_AskedOnTheOnlyNode_RestartsTheComponentAndDrainsEtcdAlone(string component, bool drains)
     {
-        var step = ApplyStepPlanner.Next(Settled with { RestartNext = ComponentNames.Scheduler });
-        Assert.Equal(ComponentNames.Scheduler, Assert.IsType<ApplyStep.Restart>(step).Component);
+        var step = Assert.IsType<ApplyStep.Restart>(ApplyStepPlanner.Next(Settled with { RestartNext = component }));
+        Assert.Equal((component, drains), (step.Component, step.Drains));
     }
 
     [Fact]

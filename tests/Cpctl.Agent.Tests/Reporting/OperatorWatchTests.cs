@@ -72,14 +72,6 @@ public class OperatorWatchTests
     }
 
     [Fact]
-    public async Task Look_SaidAlready_IsWrittenOnce()
-    {
-        await PassAsync(TimeSpan.FromMinutes(2));
-
-        Assert.Single(_api.Writes);
-    }
-
-    [Fact]
     public async Task Look_TheStatusIsRenewed_NothingIsSaid()
     {
         for (var i = 0; i < 20; i++)
@@ -94,9 +86,11 @@ public class OperatorWatchTests
 
     /// <summary>Whoever works again is not contradicted: his own word replaces what was said in his place.</summary>
     [Fact]
-    public async Task Look_TheOperatorIsBack_NothingMoreIsSaid()
+    public async Task Look_SaidAlreadyOrTheOperatorIsBack_NothingMoreIsSaid()
     {
-        await PassAsync(TimeSpan.FromSeconds(30));
+        await PassAsync(TimeSpan.FromMinutes(2));
+        Assert.Single(_api.Writes);
+
         Renew();
         await PassAsync(TimeSpan.FromSeconds(20));
 

@@ -84,20 +84,13 @@ public sealed class SignedRevisionTests : IDisposable
         Assert.IsType<RevisionSignatureResult.Verified>(RevisionSignatureResult.Of(RevisionSecret.Of(First, both), First, after));
     }
 
-    [Fact]
-    public async Task Reconcile_NewRevision_IsSigned()
-    {
-        await _cluster.ReconcileRevisionsAsync();
-
-        Assert.Equal(1, RevisionSecret.ReadVerified(Secret(1), Signers).Number);
-    }
-
     [Theory]
     [InlineData(2)]
     [InlineData(99)]
     public async Task Reconcile_ForeignRevision_IsRemovedAndTheNumberingGoesOn(long number)
     {
         await _cluster.ReconcileRevisionsAsync();
+        Assert.Equal(1, RevisionSecret.ReadVerified(Secret(1), Signers).Number);
         await ForgeAsync(number);
 
         await _cluster.ReconcileRevisionsAsync();

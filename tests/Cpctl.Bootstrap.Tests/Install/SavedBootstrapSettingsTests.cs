@@ -13,9 +13,6 @@ public sealed class SavedBootstrapSettingsTests : IDisposable
     public void Dispose() => _node.Dispose();
 
     [Fact]
-    public void Load_NothingSaved_IsNull() => Assert.Null(SavedBootstrapSettings.TryLoad(_node.Paths));
-
-    [Fact]
     public void Load_Saved_IsTheSameRequest()
     {
         Record("v1.20.2").Save(_node.Paths);
