@@ -104,7 +104,7 @@ public sealed class InformerTests
         await informer.ExpectAsync(WatchEventType.Added, "a", "1");
 
         informer.Server.EndWatches();
-        await informer.RequestAsync("watch from 101");
+        await informer.RequestAsync("watch from 2");
         informer.Server.Put("a", "2");
 
         await informer.ExpectAsync(WatchEventType.Modified, "a", "2");
@@ -121,7 +121,7 @@ public sealed class InformerTests
         informer.Server.Bookmark();
         informer.Server.EndWatches();
 
-        await informer.RequestAsync("watch from 103");
+        await informer.RequestAsync("watch from 4");
         Assert.False(informer.Changes.Reader.TryRead(out _));
     }
 }

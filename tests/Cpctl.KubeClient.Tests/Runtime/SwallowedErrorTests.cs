@@ -34,7 +34,7 @@ public sealed class SwallowedErrorTests
     }
 
     [Fact]
-    public async Task Handler_Throws_IsANotice()
+    public async Task Handler_Throws_IsANoticeAndTheNextOneStillHears()
     {
         var failures = FailureTracker.Current = new FailureTracker(_time);
         await using var informer = new InformerFixture();

@@ -1,28 +1,29 @@
 using System.Globalization;
-using System.Text.Json.Nodes;
+using System.Net;
+using System.Text;
 using System.Threading.Channels;
+using Cpctl.ApiModel;
 
 namespace Cpctl.KubeClient.Tests.Testing;
 
-/// <summary>ConfigMaps of one namespace with list, paging and watch as an API server has them, and faults on demand.</summary>
+/// <summary>Serves the ConfigMaps of the API's model over real connections, with faults on demand. The first write has version 2.</summary>
 internal sealed class FakeApiServer : IAsyncDisposable
 {
     public const string Namespace = "test";
-    private const string Collection = $"/api/v1/namespaces/{Namespace}/configmaps";
+
+    private static readonly ResourceKind Kind = ResourceKind.BuiltIn["configmaps"];
 
     private readonly Lock _gate = new();
-    private readonly SortedDictionary<string, JsonObject> _objects = new(StringComparer.Ordinal);
-    private readonly List<Channel<string?>> _watchers = [];
-    private readonly List<(long Version, string Line)> _history = [];
+    private readonly ObjectApi _model = new(new KeyStore(), TimeProvider.System);
+    private readonly List<Channel<string>> _watchers = [];
     private readonly FakeHttpServer _http;
-    private long _version = 100;
-    private long _compacted;
+    private bool _isSilent;
 
     public FakeApiServer() => _http = new FakeHttpServer(HandleAsync);
 
     public Uri Address => _http.Address;
 
-    /// <summary>Every request, as "list", "list/continue", "watch from 101".</summary>
+    /// <summary>Every request, as "list", "list/continue", "watch from 2".</summary>
     public Channel<string> Requests { get; } = Channel.CreateUnbounded<string>();
 
     /// <summary>A hook that runs before each request. It returns true if it has sent a faulty response itself.</summary>
@@ -40,12 +41,10 @@ internal sealed class FakeApiServer : IAsyncDisposable
 
     public void Put(string name, string value)
     {
+        var metadata = $$"""{"namespace": "{{Namespace}}", "name": "{{name}}", "uid": "uid-{{name}}"}""";
+        var json = $$"""{"metadata": {{metadata}}, "data": {"value": "{{value}}"} }""";
         lock (_gate)
-        {
-            var kind = _objects.ContainsKey(name) ? "MODIFIED" : "ADDED";
-            _objects[name] = Object(name, value, ++_version);
-            Publish(kind, _objects[name]);
-        }
+            _model.Store.Put(Kind.Key(Namespace, name), Encoding.UTF8.GetBytes(json));
     }
 
     /// <summary>Deletes a ConfigMap, optionally without a watch event, as if watchers had been disconnected.</summary>
@@ -53,11 +52,9 @@ internal sealed class FakeApiServer : IAsyncDisposable
     {
         lock (_gate)
         {
-            var gone = _objects[name].DeepClone().AsObject();
-            _objects.Remove(name);
-            gone["metadata"]!["resourceVersion"] = (++_version).ToString(CultureInfo.InvariantCulture);
-            if (!silently)
-                Publish("DELETED", gone);
+            _isSilent = silently;
+            _model.Store.Delete(Kind.Key(Namespace, name));
+            _isSilent = false;
         }
     }
 
@@ -65,17 +62,16 @@ internal sealed class FakeApiServer : IAsyncDisposable
     public void Send(string line)
     {
         lock (_gate)
-            _watchers.ForEach(watcher => watcher.Writer.TryWrite(line));
+            _watchers.ForEach(watcher => watcher.Writer.TryWrite(line + "\n"));
     }
 
-    /// <summary>Sends a bookmark event to the watchers. Like a real one, it is no valid object apart from its metadata.</summary>
+    /// <summary>Sends a bookmark event with a new version. Like a real one, it is no valid object apart from its metadata.</summary>
     public void Bookmark()
     {
         lock (_gate)
         {
-            var bookmark = Object("", "", ++_version);
-            bookmark["data"] = new JsonObject { ["value"] = new JsonArray((JsonNode?)null) };
-            Send("BOOKMARK", bookmark);
+            var version = _model.Store.Put("/unwatched", []).ModRevision;
+            Send($$"""{"type": "BOOKMARK", "object": {"metadata": {"resourceVersion": "{{version}}"}, "data": {"value": [null]} } }""");
         }
     }
 
@@ -83,7 +79,7 @@ internal sealed class FakeApiServer : IAsyncDisposable
     public void EndWatches()
     {
         lock (_gate)
-            _watchers.ForEach(watcher => watcher.Writer.TryWrite(null));
+            _watchers.ForEach(watcher => watcher.Writer.TryComplete());
     }
 
     public void CutConnections() => _http.CutConnections();
@@ -92,102 +88,70 @@ internal sealed class FakeApiServer : IAsyncDisposable
     public void Compact()
     {
         lock (_gate)
-        {
-            _compacted = _version;
-            _history.Clear();
-        }
+            _model.Store.Compact(_model.Store.Revision);
     }
 
     public ValueTask DisposeAsync() => _http.DisposeAsync();
 
-    private static JsonObject Object(string name, string value, long version) =>
-        new()
-        {
-            ["metadata"] = new JsonObject
-            {
-                ["namespace"] = Namespace,
-                ["name"] = name,
-                ["uid"] = "uid-" + name,
-                ["resourceVersion"] = version.ToString(CultureInfo.InvariantCulture),
-            },
-            ["data"] = new JsonObject { ["value"] = value },
-        };
-
-    private void Publish(string kind, JsonObject obj)
-    {
-        _history.Add((_version, Line(kind, obj)));
-        Send(kind, obj);
-    }
-
-    private void Send(string kind, JsonObject obj) => _watchers.ForEach(watcher => watcher.Writer.TryWrite(Line(kind, obj)));
-
-    private static string Line(string kind, JsonObject obj) =>
-        new JsonObject { ["type"] = kind, ["object"] = obj.DeepClone() }.ToJsonString();
-
     private async Task HandleAsync(FakeExchange exchange)
     {
-        var watch = exchange.Query.ContainsKey("watch");
+        using var request = new HttpRequestMessage(HttpMethod.Get, new Uri(Address, exchange.Target));
+        var call = new ApiCall(request, []);
         Requests.Writer.TryWrite(
-            watch ? $"watch from {exchange.Query["resourceVersion"]}"
-            : exchange.Query.ContainsKey("continue") ? "list/continue"
-            : "list"
+            call.Verb == "watch" ? $"watch from {call.Query["resourceVersion"]}"
+            : call.Query["continue"] is null ? "list"
+            : "list/continue"
         );
         if (Fault is { } fault && await fault(exchange))
             return;
 
-        if (exchange.Path != Collection)
+        if (call.Path != $"/api/v1/namespaces/{Namespace}/configmaps")
             await exchange.FailAsync(404, "NotFound", "no such path");
-        else if (watch)
-            await WatchAsync(exchange);
+        else if (call.Verb == "watch")
+            await WatchAsync(exchange, call);
         else
-            await exchange.RespondAsync(200, Page(exchange).ToJsonString());
+            await exchange.RespondAsync(200, await List(call).ReadAsStringAsync(exchange.Stopped));
     }
 
-    private JsonObject Page(FakeExchange exchange)
+    private HttpContent List(ApiCall call)
     {
         lock (_gate)
-        {
-            var from = int.Parse(exchange.Query.GetValueOrDefault("continue", "0"), CultureInfo.InvariantCulture);
-            var limit = int.Parse(exchange.Query.GetValueOrDefault("limit", "1000"), CultureInfo.InvariantCulture);
-            var items = _objects.Values.Skip(from).Take(limit).Select(item => item.DeepClone()).ToArray();
-            var metadata = new JsonObject { ["resourceVersion"] = _version.ToString(CultureInfo.InvariantCulture) };
-            if (from + items.Length < _objects.Count)
-                metadata["continue"] = (from + items.Length).ToString(CultureInfo.InvariantCulture);
-
-            return new JsonObject { ["metadata"] = metadata, ["items"] = new JsonArray(items) };
-        }
+            return _model.Answer(Kind, call).Content;
     }
 
-    private async Task WatchAsync(FakeExchange exchange)
+    private async Task WatchAsync(FakeExchange exchange, ApiCall call)
     {
-        var from = long.Parse(exchange.Query["resourceVersion"], CultureInfo.InvariantCulture);
-        var channel = Channel.CreateUnbounded<string?>();
+        var (watch, lines) = (_model.Watch(Kind, call), Channel.CreateUnbounded<string>());
         lock (_gate)
         {
-            if (from < _compacted)
+            if (long.Parse(call.Query["resourceVersion"]!, CultureInfo.InvariantCulture) < _model.Store.Compacted)
             {
-                channel.Writer.TryWrite(
-                    """{"type":"ERROR","object":{"kind":"Status","status":"Failure","message":"too old resource version","reason":"Expired","code":410}}"""
-                );
-                channel.Writer.TryWrite(null);
+                var status = ApiCall.Status(new(HttpStatusCode.Gone, "Expired", "too old resource version"));
+                lines.Writer.TryWrite($$"""{"type": "ERROR", "object": {{status.ToJsonString()}} }""" + "\n");
+                lines.Writer.Complete();
             }
 
-            foreach (var (_, line) in _history.Where(entry => entry.Version > from))
-                channel.Writer.TryWrite(line);
-
-            _watchers.Add(channel);
+            watch.Start(line =>
+            {
+                if (!_isSilent)
+                    lines.Writer.TryWrite(Encoding.UTF8.GetString(line));
+            });
+            _watchers.Add(lines);
         }
 
         try
         {
             await exchange.StartStreamAsync();
-            while (await channel.Reader.ReadAsync(exchange.Stopped) is { } line)
-                await exchange.WriteLineAsync(line);
+            await foreach (var line in lines.Reader.ReadAllAsync(exchange.Stopped))
+                await exchange.WriteChunkAsync(line);
         }
         finally
         {
             lock (_gate)
-                _watchers.Remove(channel);
+            {
+                watch.Stop();
+                _watchers.Remove(lines);
+            }
         }
     }
 }

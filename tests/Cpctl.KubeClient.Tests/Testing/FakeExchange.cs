@@ -22,6 +22,9 @@ internal sealed class FakeExchange
 
     public string Method { get; private set; } = "";
 
+    /// <summary>The path and the query, as they were sent.</summary>
+    public string Target { get; private set; } = "";
+
     public string Path { get; private set; } = "";
 
     public Dictionary<string, string> Query { get; } = new(StringComparer.Ordinal);
@@ -43,7 +46,7 @@ internal sealed class FakeExchange
             return null;
 
         var parts = requestLine.Split(' ');
-        exchange.Method = parts[0];
+        (exchange.Method, exchange.Target) = (parts[0], parts[1]);
         var question = parts[1].IndexOf('?', StringComparison.Ordinal);
         exchange.Path = Uri.UnescapeDataString(question < 0 ? parts[1] : parts[1][..question]);
         var query = HttpUtility.ParseQueryString(question < 0 ? "" : parts[1][question..]);
