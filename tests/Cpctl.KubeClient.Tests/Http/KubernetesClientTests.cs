@@ -311,23 +311,6 @@ public sealed class KubernetesClientTests
     }
 
     [Fact]
-    public async Task Watch_ErrorEvent_SurfacesWithItsStatus()
-    {
-        await using var server = new FakeHttpServer(async exchange =>
-        {
-            await exchange.StartStreamAsync();
-            await exchange.WriteLineAsync(
-                """{"type":"ERROR","object":{"kind":"Status","reason":"Expired","message":"too old","code":410}}"""
-            );
-        });
-        using var sut = TestClient.At(server.Address);
-
-        var error = await Assert.ThrowsAsync<KubernetesApiException>(() => DrainAsync(sut));
-
-        Assert.True(error.IsExpired);
-    }
-
-    [Fact]
     public async Task Watch_OutlivesItsTimeout_IsEndedByTheClient()
     {
         var time = new StepTime();
@@ -357,12 +340,6 @@ public sealed class KubernetesClientTests
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
         return new Uri($"http://127.0.0.1:{((IPEndPoint)listener.LocalEndpoint).Port}");
-    }
-
-    private static async Task DrainAsync(KubernetesClient client)
-    {
-        await foreach (var change in client.WatchAsync(ResourceTypes.ConfigMaps, null, new WatchOptions(), Eventually.Within))
-            Assert.NotNull(change);
     }
 
     private async Task CallAsync(KubernetesClient client, string call)

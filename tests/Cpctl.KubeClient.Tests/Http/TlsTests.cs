@@ -18,15 +18,6 @@ public sealed class TlsTests : IDisposable
     public void Dispose() => _directory.Dispose();
 
     [Fact]
-    public async Task Connect_CertificateForThisAddress_Works()
-    {
-        await using var server = Serve(_authority.Server(null, IPAddress.Loopback));
-        using var sut = TestClient.Of(AccessTo(server));
-
-        Assert.Equal("ok", await sut.GetRawAsync("/readyz", Eventually.Within));
-    }
-
-    [Fact]
     public async Task Connect_CertificateForAnotherName_IsRefused()
     {
         await using var server = Serve(_authority.Server("other.example.org", IPAddress.Parse("10.0.0.1")));
@@ -114,33 +105,14 @@ public sealed class TlsTests : IDisposable
     }
 
     [Fact]
-    public async Task ClientCertificateFiles_HalfReplaced_TheOldOneIsUsedUntilTheyFit()
+    public async Task ClientCertificateFiles_HalfReplaced_AreANoticeAndTheOldOneIsUsedUntilTheyFit()
     {
         await using var server = Serve(_authority.Server(null, IPAddress.Loopback));
+        var failures = FailureTracker.Current = new FailureTracker(_time);
         using var sut = FromFiles(server, "first");
         await sut.GetRawAsync("/readyz", Eventually.Within);
-
         var (certificate, key) = _authority.Client("second");
-        _directory.Write("client.crt", certificate);
-        _time.Jump(TimeSpan.FromSeconds(2));
-        await sut.GetRawAsync("/readyz", Eventually.Within);
-        _directory.Write("client.key", key);
-        _time.Jump(TimeSpan.FromSeconds(2));
-        await sut.GetRawAsync("/readyz", Eventually.Within);
 
-        Assert.Equal(["CN=first", "CN=second"], Shown(server));
-    }
-
-    [Fact]
-    public async Task ClientCertificateFiles_StayHalfReplaced_IsANotice()
-    {
-        await using var server = Serve(_authority.Server(null, IPAddress.Loopback));
-        var failures = new FailureTracker(_time);
-        FailureTracker.Current = failures;
-        using var sut = FromFiles(server, "first");
-        await sut.GetRawAsync("/readyz", Eventually.Within);
-
-        var (certificate, _) = _authority.Client("second");
         _directory.Write("client.crt", certificate);
         for (var request = 0; request < 5; request++)
         {
@@ -149,6 +121,12 @@ public sealed class TlsTests : IDisposable
         }
 
         Assert.True(Assert.Single(failures.Lasting).IsNotice);
+
+        _directory.Write("client.key", key);
+        _time.Jump(TimeSpan.FromSeconds(2));
+        await sut.GetRawAsync("/readyz", Eventually.Within);
+
+        Assert.Equal(["CN=first", "CN=second"], Shown(server));
     }
 
     [Fact]

@@ -12,21 +12,7 @@ public sealed class LeaderElectorTests
     private readonly FakeKubernetes _client = new();
 
     [Fact]
-    public async Task Run_NobodyHoldsTheLease_LeadsAndRenews()
-    {
-        await using var sut = Start("a");
-        await sut.LeadsAsync();
-        var writes = _client.Writes.Count;
-
-        await _time.AdvanceAsync(TimeSpan.FromSeconds(30));
-
-        Assert.True(sut.Leads);
-        Assert.InRange(_client.Writes.Count - writes, 12, 16);
-        Assert.Equal("a", _client.Lease()!.Spec!.HolderIdentity);
-    }
-
-    [Fact]
-    public async Task Run_Leading_RenewsWithoutReading()
+    public async Task Run_NobodyHoldsTheLease_LeadsAndRenewsWithoutReading()
     {
         await using var sut = Start("a");
         await sut.LeadsAsync();
@@ -40,6 +26,8 @@ public sealed class LeaderElectorTests
         await _time.AdvanceAsync(TimeSpan.FromSeconds(30));
 
         Assert.Equal(["replace"], calls.Distinct());
+        Assert.InRange(calls.Count, 12, 16);
+        Assert.Equal((true, "a"), (sut.Leads, _client.Lease()!.Spec!.HolderIdentity));
     }
 
     /// <summary>After a write whose outcome is unknown, the lease is read.</summary>
@@ -76,7 +64,7 @@ public sealed class LeaderElectorTests
     }
 
     [Fact]
-    public async Task Run_ErrorsPastTheDeadline_CancelsTheWorkBeforeOthersMayLead()
+    public async Task Run_ErrorsPastTheDeadline_CancelsTheWorkBeforeOthersMayLeadAndCompetesAgain()
     {
         await using var sut = Start("a");
         await sut.LeadsAsync();
@@ -86,7 +74,10 @@ public sealed class LeaderElectorTests
 
         // Up to one renewal had been made when the errors began.
         Assert.InRange(took.TotalSeconds, 7.9, 12);
-        Assert.True(took < TimeSpan.FromSeconds(15));
+
+        _client.Refuse = (_, _) => null;
+        await _time.AdvanceUntilAsync(() => sut.Leads, "leading again");
+        Assert.Equal(2, sut.Terms);
     }
 
     [Fact]
@@ -100,20 +91,6 @@ public sealed class LeaderElectorTests
         };
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => New("a").RunAsync(_ => Task.CompletedTask, stop.Token));
-    }
-
-    [Fact]
-    public async Task Run_AfterLoss_CompetesAgain()
-    {
-        await using var sut = Start("a");
-        await sut.LeadsAsync();
-        _client.Refuse = (_, _) => OperatorLease.Unreachable;
-        await _time.AdvanceUntilAsync(() => !sut.Leads, "losing leadership");
-
-        _client.Refuse = (_, _) => null;
-        await _time.AdvanceUntilAsync(() => sut.Leads, "leading again");
-
-        Assert.Equal(2, sut.Terms);
     }
 
     [Fact]

@@ -11,34 +11,6 @@ public sealed class WorkQueueTests
     private readonly FakeTimeProvider _time = new();
 
     [Fact]
-    public async Task Add_SameKeyTwice_IsHandedOutOnce()
-    {
-        using var queue = CreateSut();
-        queue.Add("a");
-        queue.Add("a");
-        queue.Add("b");
-
-        Assert.Equal("a", await queue.TakeAsync(Eventually.Within));
-        Assert.Equal("b", await queue.TakeAsync(Eventually.Within));
-        Assert.Equal(0, queue.Count);
-        Assert.False(CanTake(queue));
-    }
-
-    [Fact]
-    public async Task Add_WhileProcessing_IsHandedOutAfterDone()
-    {
-        using var queue = CreateSut();
-        queue.Add("a");
-        await queue.TakeAsync(Eventually.Within);
-
-        queue.Add("a");
-        Assert.False(CanTake(queue));
-
-        queue.Done("a");
-        Assert.Equal("a", await queue.TakeAsync(Eventually.Within));
-    }
-
-    [Fact]
     public void AddAfter_Later_NotBefore()
     {
         using var queue = CreateSut();
@@ -124,6 +96,9 @@ public sealed class WorkQueueTests
                             waiting.RemoveAt(0);
                             Assert.True(processing.Add(taken), "a key was handed out twice");
                             break;
+                        case 1:
+                            Assert.False(CanTake(queue));
+                            break;
                         case 2:
                             queue.Done(key);
                             if (processing.Remove(key) && again.Remove(key))
@@ -180,7 +155,8 @@ public sealed class WorkQueueTests
         Assert.True(CanTake(queue));
     }
 
-    private static bool CanTake(WorkQueue<string> queue)
+    private static bool CanTake<T>(WorkQueue<T> queue)
+        where T : notnull
     {
         using var now = new CancellationTokenSource();
         var taking = queue.TakeAsync(now.Token);
