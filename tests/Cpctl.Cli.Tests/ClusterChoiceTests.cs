@@ -63,7 +63,7 @@ public sealed class ClusterChoiceTests : IDisposable
     [InlineData("reset --yes", 0, false)]
     public async Task Command_WithOnlyAHomeFile_UsesItUnlessItActsOnThisMachine(string line, int exitCode, bool isAsked)
     {
-        await using var api = new DamagedApi(_ => (200, """{"metadata": {}, "items": []}"""u8.ToArray()));
+        using var api = new DamagedApi(_ => (200, """{"metadata": {}, "items": []}"""u8.ToArray()));
         Provide("home", api.Address);
 
         var run = await CommandRun.OfAsync(_node, _host, line.Split(' '));
@@ -83,7 +83,7 @@ public sealed class ClusterChoiceTests : IDisposable
     [InlineData("reset --help", null)]
     public async Task Write_NamesItsClusterFirstAndOnce_AndAReadDoesNot(string line, string? expected)
     {
-        await using var api = new DamagedApi(_ => DamagedApi.NotFound);
+        using var api = new DamagedApi(_ => DamagedApi.NotFound);
         Provide("variable", api.Address);
         new NodeIdentity("cp1", "10.0.0.1", NodeRole.ControlPlane, Guid.Empty, "own.invalid:6443").Save(_node.Paths);
 

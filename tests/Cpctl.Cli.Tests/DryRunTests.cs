@@ -57,7 +57,7 @@ public sealed class DryRunTests : IDisposable
     public async Task WriteToTheApi_IsSentAsADryRun(string line, string written, string printed)
     {
         using var signer = new SigningCluster();
-        await using var api = new DamagedApi(request =>
+        using var api = new DamagedApi(request =>
         {
             var answer = request.EndsWith("/cluster-info", StringComparison.Ordinal)
                 ? ClusterInfo.Of("c", "api.invalid:6443", signer.AuthorityPem, Guid.Empty).ToJsonString()
@@ -76,9 +76,7 @@ public sealed class DryRunTests : IDisposable
     [Fact]
     public async Task UpgradeRehearse_ChecksTheVersion_AndWritesNoStatus()
     {
-        await using var api = new DamagedApi(_ =>
-            (200, """{"metadata": {"name": "cluster"}, "spec": {"version": "v1.33.4"}}"""u8.ToArray())
-        );
+        using var api = new DamagedApi(_ => (200, """{"metadata": {"name": "cluster"}, "spec": {"version": "v1.33.4"}}"""u8.ToArray()));
         new NodeIdentity("cp1", "10.0.0.1", NodeRole.ControlPlane, Guid.Empty, "own.invalid:6443").Save(_node.Paths);
         api.WriteKubeconfig(_node.Paths.AdminKubeconfig);
 

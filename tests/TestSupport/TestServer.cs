@@ -6,7 +6,7 @@ using System.Text;
 
 namespace Cpctl.TestSupport;
 
-/// <summary>A web server that says what a test wants, also what no real one would.</summary>
+/// <summary>A web server that says what a test wants, also what no real one would. Each character of a message is one byte.</summary>
 internal sealed class TestServer : IDisposable
 {
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
@@ -30,7 +30,10 @@ internal sealed class TestServer : IDisposable
     public string Host { get; }
 
     public static string Response(int status, string body = "", string headers = "") =>
-        $"HTTP/1.1 {status} X\r\nConnection: close\r\nContent-Length: {Encoding.UTF8.GetByteCount(body)}\r\n{headers}\r\n{body}";
+        Response(status, Encoding.UTF8.GetBytes(body), headers);
+
+    public static string Response(int status, byte[] body, string headers) =>
+        $"HTTP/1.1 {status} X\r\nConnection: close\r\nContent-Length: {body.Length}\r\n{headers}\r\n{Encoding.Latin1.GetString(body)}";
 
     public void Dispose() => _listener.Dispose();
 
@@ -40,7 +43,7 @@ internal sealed class TestServer : IDisposable
         using var owned = client;
         if (stream is SslStream tls)
             await tls.AuthenticateAsServerAsync(_certificate!);
-        using var reader = new StreamReader(stream, leaveOpen: true);
+        using var reader = new StreamReader(stream, Encoding.Latin1, leaveOpen: true);
         var head = new StringBuilder();
         while (await reader.ReadLineAsync() is { Length: > 0 } line)
             head.AppendLine(line);
@@ -52,7 +55,7 @@ internal sealed class TestServer : IDisposable
         }
 
         if (_answer(head.ToString()) is { } response)
-            await stream.WriteAsync(Encoding.UTF8.GetBytes(response));
+            await stream.WriteAsync(Encoding.Latin1.GetBytes(response));
         else
             await reader.ReadToEndAsync();
     }

@@ -63,7 +63,7 @@ public sealed class DoctorCommandTests : IDisposable
     [Fact]
     public async Task Doctor_ApiAnswers_ReadsMirrorPodsNodesAndMetrics()
     {
-        await using var api = new DamagedApi(path => (200, Encoding.UTF8.GetBytes(Answer(path))));
+        using var api = new DamagedApi(path => (200, Encoding.UTF8.GetBytes(Answer(path))));
         _files.WriteKubeconfig("admin", server: api.Address);
 
         var report = Yaml.Read((await RunAsync("-o", "yaml")).Output)!;

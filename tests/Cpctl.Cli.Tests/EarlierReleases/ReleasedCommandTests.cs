@@ -23,7 +23,7 @@ public sealed class ReleasedCommandTests
     public async Task Commands_OnTheClusterOfARelease_KeepExitCodesAndJsonFields(string commit)
     {
         using var release = new ReleaseFixture(commit);
-        await using var api = new DamagedApi(path => Answer(release.Objects, path));
+        using var api = new DamagedApi(path => Answer(release.Objects, path));
         await File.WriteAllTextAsync(release.Paths.AdminKubeconfig, Kubeconfig(api.Address), TestContext.Current.CancellationToken);
         var recorded = release.Recorded("commands.json").AsArray().ToDictionary(run => (string)run!["line"]!, StringComparer.Ordinal);
         var differences = new List<string>();

@@ -13,7 +13,7 @@ namespace Cpctl.Cli.Tests.Fuzz;
 /// Runs commands with damaged files, kubeconfigs, configurations and server responses. Each must end with a documented exit code and a
 /// readable error, and print no terminal control characters. A round can be repeated by its number.
 /// </summary>
-internal sealed class CommandFuzz : IAsyncDisposable
+internal sealed class CommandFuzz : IDisposable
 {
     private static readonly string[][] FileCommands =
     [
@@ -104,9 +104,9 @@ internal sealed class CommandFuzz : IAsyncDisposable
         }
     }
 
-    public async ValueTask DisposeAsync()
+    public void Dispose()
     {
-        await _api.DisposeAsync();
+        _api.Dispose();
         _node.Dispose();
     }
 
@@ -174,17 +174,14 @@ internal sealed class CommandFuzz : IAsyncDisposable
 
     private (int Code, byte[] Body) Answer(string path)
     {
-        lock (_api)
+        var seed = ApiAnswers.For(path);
+        var body = _random.Next(6) switch
         {
-            var seed = ApiAnswers.For(path);
-            var body = _random.Next(6) switch
-            {
-                0 => Encoding.UTF8.GetBytes(seed.ToJsonString()),
-                1 => ByteDamage.Of(_random, Encoding.UTF8.GetBytes(seed.ToJsonString())),
-                _ => Encoding.UTF8.GetBytes(FieldDamage.Of(_random, seed).ToJsonString()),
-            };
-            return (_random.Next(8) == 0 ? Pick([400, 401, 403, 404, 409, 410, 429, 500, 503]) : 200, body);
-        }
+            0 => Encoding.UTF8.GetBytes(seed.ToJsonString()),
+            1 => ByteDamage.Of(_random, Encoding.UTF8.GetBytes(seed.ToJsonString())),
+            _ => Encoding.UTF8.GetBytes(FieldDamage.Of(_random, seed).ToJsonString()),
+        };
+        return (_random.Next(8) == 0 ? Pick([400, 401, 403, 404, 409, 410, 429, 500, 503]) : 200, body);
     }
 
     private string Write(string name, byte[] content)

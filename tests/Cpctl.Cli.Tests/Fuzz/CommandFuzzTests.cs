@@ -11,7 +11,7 @@ public sealed class CommandFuzzTests
     [Trait("Category", "Long")]
     public async Task Commands_DamagedInput_EndWithAnErrorInWords()
     {
-        await using var sut = new CommandFuzz();
+        using var sut = new CommandFuzz();
         await sut.RunAsync(0, 100);
     }
 
@@ -20,7 +20,7 @@ public sealed class CommandFuzzTests
     [Trait("Category", "Soak")]
     public async Task Commands_DamagedInputForLong_EndWithAnErrorInWords()
     {
-        await using var sut = new CommandFuzz();
+        using var sut = new CommandFuzz();
         await sut.RunAsync(Number("CPCTL_FUZZ_FIRST", 1_000_000), Number("CPCTL_FUZZ_ROUNDS", Standard));
     }
 

@@ -135,7 +135,7 @@ public sealed class PlacementTests : IDisposable
     [InlineData("etcd alarms --node cp1 disarm", 2, "Write --node after disarm.")]
     public async Task Command_WithoutTheRightsOrANode_IsRefusedAndCreatesNoPod(string line, int exitCode, string error)
     {
-        await using var api = Refusing();
+        using var api = Refusing();
         _host.Variables["KUBECONFIG"] = api.WriteKubeconfig(_machine.Paths.At("config"));
 
         var run = await CommandRun.OfAsync(_machine, _host, line.Split(' '));
@@ -149,7 +149,7 @@ public sealed class PlacementTests : IDisposable
     [Fact]
     public async Task Command_OnANode_IgnoresBothVariables()
     {
-        await using var api = Refusing();
+        using var api = Refusing();
         _host.Variables["KUBECONFIG"] = api.WriteKubeconfig(_machine.Paths.At("config"));
         _host.Variables["CPCTL_CLUSTER_FILE"] = _machine.Paths.At("missing.yaml");
         Directory.CreateDirectory(_machine.Paths.StateDirectory);
@@ -165,7 +165,7 @@ public sealed class PlacementTests : IDisposable
     [InlineData("certs rotate etcd", "missing", 2)]
     public async Task Command_WithTheClustersFile_UsesTheKubeconfigBesideIt_UnlessAWriteIsInDoubt(string line, string variable, int code)
     {
-        await using var api = Refusing();
+        using var api = Refusing();
         api.WriteKubeconfig(_machine.Paths.At("cluster.kubeconfig"));
         _host.Variables["KUBECONFIG"] = _machine.Paths.At(variable);
         _host.Variables["CPCTL_CLUSTER_FILE"] = _machine.Paths.At("cluster.yaml");
@@ -179,7 +179,7 @@ public sealed class PlacementTests : IDisposable
     [Fact]
     public async Task Status_TheApiDoesNotServe_TurnsToTheHostsOfTheFile()
     {
-        await using var api = new DamagedApi(_ => (503, """{"kind": "Status", "code": 503}"""u8.ToArray()));
+        using var api = new DamagedApi(_ => (503, """{"kind": "Status", "code": 503}"""u8.ToArray()));
         api.WriteKubeconfig(_machine.Paths.At("cluster.kubeconfig"));
 
         // cpctl refuses this address before it starts ssh.
@@ -199,7 +199,7 @@ public sealed class PlacementTests : IDisposable
         const string ready = """ "status": {"conditions": [{"type": "Ready", "status": "True"}]} """;
         const string nodes = $$"""{"metadata": {"name": "cp1"}, {{ready}} }, {"metadata": {"name": "cp2"}, {{ready}} }""";
         var pod = $$"""{"metadata": {"name": "p", "annotations": {"{{annotation}}": "x"} }, "spec": {"nodeName": "cp2"} }""";
-        await using var api = new DamagedApi(path =>
+        using var api = new DamagedApi(path =>
             path.Contains("/nodes?", StringComparison.Ordinal) ? Listing(nodes)
             : path.Contains("/pods?", StringComparison.Ordinal) ? Listing(pod)
             : DamagedApi.NotFound

@@ -1,13 +1,9 @@
 using System.Net;
-using System.Security.Cryptography;
-using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using System.Text.Json.Nodes;
+using Cpctl.Api.Tests.Testing;
 using Cpctl.Cluster.Admission;
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Hosting;
-using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.Logging;
+using Cpctl.TestSupport;
 
 namespace Cpctl.Cluster.Tests.Admission;
 
@@ -21,19 +17,9 @@ public sealed class WebhookProbeTests
     [InlineData("other.policy.svc", 200, "The remote certificate is invalid: RemoteCertificateNameMismatch")]
     public async Task Fault_ByTheServersNameAndAnswer(string name, int status, string? expected)
     {
-        var (token, now) = (TestContext.Current.CancellationToken, TimeProvider.System.GetUtcNow());
-        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        var request = new CertificateRequest("CN=webhook", key, HashAlgorithmName.SHA256);
-        var names = new SubjectAlternativeNameBuilder();
-        names.AddDnsName(name);
-        request.CertificateExtensions.Add(names.Build());
-        using var certificate = request.CreateSelfSigned(now.AddHours(-1), now.AddHours(1));
-        var builder = WebApplication.CreateSlimBuilder();
-        builder.Logging.ClearProviders();
-        builder.WebHost.ConfigureKestrel(server => server.Listen(IPAddress.Loopback, 0, port => port.UseHttps(certificate)));
-        await using var web = builder.Build();
-        web.MapGet("/", () => Results.StatusCode(status));
-        await web.StartAsync(token);
+        var issuer = new TestCertificates();
+        using var certificate = issuer.Server(name, null);
+        using var server = new TestServer(_ => TestServer.Response(status), certificate);
         var api = new FakeKubernetes();
         api.Raw["/api/v1/namespaces/policy/services/gate"] = """{"spec": {"clusterIP": "127.0.0.1"}}""";
         var config = new JsonObject
@@ -42,12 +28,12 @@ public sealed class WebhookProbeTests
             {
                 ["namespace"] = "policy",
                 ["name"] = "gate",
-                ["port"] = new Uri(web.Urls.Single()).Port,
+                ["port"] = IPEndPoint.Parse(server.Host).Port,
             },
-            ["caBundle"] = Convert.ToBase64String(Encoding.UTF8.GetBytes(certificate.ExportCertificatePem())),
+            ["caBundle"] = Convert.ToBase64String(Encoding.UTF8.GetBytes(issuer.AuthorityPem)),
         };
 
-        var fault = await WebhookProbe.FaultAsync(api, config, token);
+        var fault = await WebhookProbe.FaultAsync(api, config, TestContext.Current.CancellationToken);
 
         Assert.Equal(expected, fault?.Split(',')[0]);
     }

@@ -1,9 +1,9 @@
 using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
-using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
+using Cpctl.Api.Tests.Testing;
 using Cpctl.Cluster.KubernetesService;
 
 namespace Cpctl.Cluster.Tests.KubernetesService;
@@ -32,10 +32,10 @@ public sealed class ApiServerProbeTests : IDisposable
     [InlineData("a-kubelet", "200,200", "-")]
     public async Task IsReady_KeepsItsConnection_AndOnlyANewOneSaysNo(string name, string connections, string expected)
     {
-        using var issuer = Authority();
-        using var certificate = Certificate(name, issuer);
+        var issuer = new TestCertificates();
+        using var certificate = issuer.Server(name, IPAddress.Loopback);
         var authority = Path.Combine(_folder.FullName, "ca.crt");
-        await File.WriteAllTextAsync(authority, issuer.ExportCertificatePem(), Cancellation);
+        await File.WriteAllTextAsync(authority, issuer.AuthorityPem, Cancellation);
         using var probe = new ApiServerProbe(authority, TimeSpan.FromMinutes(1));
         _listener.Start();
         var serving = ServeAsync(certificate, connections.Split(','));
@@ -44,27 +44,6 @@ public sealed class ApiServerProbeTests : IDisposable
             Assert.Equal(result == '+', await probe.IsReadyAsync(new Uri($"https://{_listener.LocalEndpoint}"), Cancellation));
 
         await serving.WaitAsync(TimeSpan.FromMinutes(1), Cancellation);
-    }
-
-    private static X509Certificate2 Authority()
-    {
-        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        var request = new CertificateRequest("CN=authority", key, HashAlgorithmName.SHA256);
-        request.CertificateExtensions.Add(X509BasicConstraintsExtension.CreateForCertificateAuthority());
-        var now = TimeProvider.System.GetUtcNow();
-        return request.CreateSelfSigned(now.AddHours(-1), now.AddHours(1));
-    }
-
-    private static X509Certificate2 Certificate(string name, X509Certificate2 issuer)
-    {
-        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        var request = new CertificateRequest("CN=server", key, HashAlgorithmName.SHA256);
-        var names = new SubjectAlternativeNameBuilder();
-        names.AddDnsName(name);
-        names.AddIpAddress(IPAddress.Loopback);
-        request.CertificateExtensions.Add(names.Build());
-        using var signed = request.Create(issuer, new DateTimeOffset(issuer.NotBefore), new DateTimeOffset(issuer.NotAfter), [1]);
-        return signed.CopyWithPrivateKey(key);
     }
 
     private async Task ServeAsync(X509Certificate2 certificate, string[] connections)
