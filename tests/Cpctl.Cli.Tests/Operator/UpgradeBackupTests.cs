@@ -1,18 +1,11 @@
 using Cpctl.Api.Contract.Resources;
-using Cpctl.KubeClient;
 using Cpctl.KubeClient.Runtime;
-using Cpctl.NodeLocal;
 using Cpctl.Recovery.Age;
 using Cpctl.Recovery.Schedule;
 using Cpctl.StaticPods.Caches;
-using Cpctl.StaticPods.NodeObjects;
-using Cpctl.StaticPods.Rendering;
-using Cpctl.StaticPods.Revisions;
-using Cpctl.StaticPods.RevisionStorage;
 using Cpctl.StaticPods.Rollouts;
 using Cpctl.TestSupport;
 using Microsoft.Extensions.Logging.Abstractions;
-using Microsoft.Extensions.Time.Testing;
 
 namespace Cpctl.Cli.Tests.Operator;
 
@@ -22,46 +15,32 @@ public sealed class UpgradeBackupTests
 {
     private static readonly string[] Names = ["cp1", "cp2"];
 
-    private readonly FakeKubernetes _api = new() { HasSilentWatches = true };
-    private readonly FakeTimeProvider _time = new(new DateTimeOffset(2026, 1, 1, 12, 0, 0, TimeSpan.Zero));
-    private readonly RolloutDecisionStore _progress = new();
+    private readonly FakeCluster _cluster;
     private readonly UpgradeBackupCoordinator _upgrades;
     private ClusterCaches _caches = null!;
 
     public UpgradeBackupTests()
     {
-        _upgrades = new(
-            () => _caches.Revisions.Numbers().Select(_caches.Revisions.Find).OfType<Revision>(),
-            () => _caches.Nodes.List(),
-            () => _caches.Backups.List(),
-            _progress,
-            _time
-        );
-        var spec = new ControlPlaneSpec
-        {
-            Version = "v1.30.0",
-            Images = new() { Cpctl = "registry.example/cpctl:0.1.0" },
-            Backup = new()
+        _cluster = new FakeCluster(
+            new ControlPlaneSpec
             {
-                Destination = new() { Directory = "/srv/backups" },
-                Recipients = [AgeIdentity.Create().Recipient.ToString()],
-            },
-        };
-        var etcd = new EtcdClusterStatus { Members = [.. Names.Select(name => new EtcdMemberStatus { Name = name, Healthy = true })] };
-        _api.Put(
-            ResourceTypes.ControlPlanes,
-            new ControlPlane
-            {
-                Metadata = new() { Name = ControlPlane.OnlyName },
-                Spec = spec,
-                Status = new() { Etcd = etcd },
+                Version = "v1.30.0",
+                Images = new() { Cpctl = "registry.example/cpctl:0.1.0" },
+                Backup = new()
+                {
+                    Destination = new() { Directory = "/srv/backups" },
+                    Recipients = [AgeIdentity.Create().Recipient.ToString()],
+                },
             }
         );
+        var etcd = new EtcdClusterStatus { Members = [.. Names.Select(name => new EtcdMemberStatus { Name = name, Healthy = true })] };
+        _cluster.EditControlPlane(cluster => cluster.Status = new() { Etcd = etcd });
+        _upgrades = new(_cluster.Revisions, () => _caches.Nodes.List(), () => _caches.Backups.List(), _cluster.Progress, _cluster.Time);
     }
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    private bool IsHeld => _progress.Step is RolloutStep.Wait { Backup: not null };
+    private bool IsHeld => _cluster.Progress.Step is RolloutStep.Wait { Backup: not null };
 
     private long HighestTarget => _caches.Nodes.List().Max(node => node.Spec.TargetRevision);
 
@@ -88,7 +67,7 @@ public sealed class UpgradeBackupTests
         await EndBackupAsync(BackupPhases.Pruned);
         await PassAsync(TimeSpan.FromHours(1));
         Assert.Equal("after-upgrade-2 cp2 Pruned, before-upgrade-2 cp1 Succeeded", Backups);
-        Assert.DoesNotContain("UpgradeWithoutBackup", _api.EventReasons);
+        Assert.DoesNotContain("UpgradeWithoutBackup", _cluster.Kubernetes.EventReasons);
     }
 
     [Fact]
@@ -101,7 +80,7 @@ public sealed class UpgradeBackupTests
         await EndBackupAsync(BackupPhases.Failed);
 
         Assert.Equal((2, 2), (HighestTarget, _caches.Backups.List().Count));
-        Assert.Single(_api.EventReasons, "UpgradeWithoutBackup");
+        Assert.Single(_cluster.Kubernetes.EventReasons, "UpgradeWithoutBackup");
     }
 
     [Fact]
@@ -111,24 +90,24 @@ public sealed class UpgradeBackupTests
         await EndBackupAsync(BackupPhases.Running);
 
         await PassAsync(TimeSpan.FromMinutes(14));
-        Assert.Equal("the rollout waits for the backup before-upgrade-2, for at most 15 minutes", _progress.Step!.Reason);
+        Assert.Equal("the rollout waits for the backup before-upgrade-2, for at most 15 minutes", _cluster.Progress.Step!.Reason);
         Assert.Equal(1, HighestTarget);
         await PassAsync(TimeSpan.FromMinutes(1));
 
         Assert.Equal(2, HighestTarget);
-        Assert.Single(_api.EventReasons, "UpgradeWithoutBackup");
+        Assert.Single(_cluster.Kubernetes.EventReasons, "UpgradeWithoutBackup");
     }
 
     [Fact]
     public async Task Rotation_EachThatEnds_IsFollowedByOneBackup()
     {
-        var rotated = new Dictionary<string, DateTimeOffset> { ["etcd"] = _time.GetUtcNow() };
+        var rotated = new Dictionary<string, DateTimeOffset> { ["etcd"] = _cluster.Time.GetUtcNow() };
         await BeginAsync(cluster => cluster.Status!.Rotated = rotated);
         await EndBackupAsync(BackupPhases.Pruned);
         await PassAsync(TimeSpan.FromSeconds(999));
         Assert.Equal("after-rotation-1767268800 cp1 Pruned", Backups);
 
-        rotated["cluster"] = _time.GetUtcNow();
+        rotated["cluster"] = _cluster.Time.GetUtcNow();
         await ChangeAsync(cluster => cluster.Status!.Rotated = rotated);
 
         Assert.Matches("^after-rotation-1767269800 cp[12] Assigned$", Backups);
@@ -184,24 +163,23 @@ public sealed class UpgradeBackupTests
     /// <summary>Installs the first revision on both nodes, and then changes the ControlPlane.</summary>
     private async Task BeginAsync(Action<ControlPlane> change)
     {
-        await ReconcileAsync();
+        await _cluster.ReconcileRevisionsAsync();
         await PassAsync(TimeSpan.Zero, runs: 1);
         await ChangeAsync(change);
     }
 
-    private async Task ChangeAsync(Action<ControlPlane> change)
+    private Task ChangeAsync(Action<ControlPlane> change)
     {
-        var cluster = _api.Get(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName);
-        change(cluster);
-        _api.Put(ResourceTypes.ControlPlanes, cluster);
-        await PassAsync(TimeSpan.Zero);
+        _cluster.EditControlPlane(change);
+        _cluster.EditControlPlane(cluster => cluster.Metadata.Generation++);
+        return PassAsync(TimeSpan.Zero);
     }
 
     private Task EndBackupAsync(string phase)
     {
         var backup = _caches.Backups.List().Single(one => one.Status?.Phase == BackupPhases.Assigned);
         var isVerified = phase is BackupPhases.Succeeded or BackupPhases.Pruned;
-        _api.Put(
+        _cluster.Kubernetes.Put(
             ResourceTypes.EtcdBackups,
             backup with
             {
@@ -214,84 +192,47 @@ public sealed class UpgradeBackupTests
     /// <param name="runs">The revision that both nodes have committed by then; null to leave them as they are.</param>
     private async Task PassAsync(TimeSpan span, long? runs = null)
     {
-        _time.Advance(span);
+        _cluster.Time.Advance(span);
         foreach (var name in Names)
         {
-            var node = runs is null
-                ? _api.Get(ResourceTypes.ControlPlaneNodes, null, name)
-                : new ControlPlaneNode
-                {
-                    Metadata = new() { Name = name },
-                    Spec = new()
-                    {
-                        Role = NodeRoles.ControlPlane,
-                        Ip = $"10.0.0.{name[^1]}",
-                        TargetRevision = runs.Value,
-                    },
-                    Status = new()
-                    {
-                        CurrentRevision = runs,
-                        LastGoodRevision = runs,
-                        Capabilities = new() { Names = AgentCapabilities.All },
-                        Components = [new() { Name = "kube-apiserver", Ready = true }],
-                    },
-                };
-            node.Status!.LastHeartbeat = _time.GetUtcNow();
-            _api.Put(ResourceTypes.ControlPlaneNodes, node);
+            if (runs is { } revision)
+                _cluster.PutNode(name, target: revision, runs: revision);
+            else
+                _cluster.EditNode(name, node => node.Status!.LastHeartbeat = _cluster.Time.GetUtcNow());
         }
 
         for (var round = 0; round < 4; round++)
-            await ReconcileAsync();
+        {
+            await _cluster.ReconcileRevisionsAsync();
+            await _cluster.WithAsync(ReconcileAsync);
+        }
     }
 
-    private async Task ReconcileAsync()
+    private async Task ReconcileAsync(ClusterCaches caches)
     {
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
-        var caches = _caches = new ClusterCaches(_api, new NodeClocks(_time), () => null, _time, NullLoggerFactory.Instance);
-        var running = caches.All.Select(informer => informer.RunAsync(stop.Token)).ToArray();
-        await Task.WhenAll(
-            caches.ControlPlanes.WaitForSyncAsync(Cancel),
-            caches.Nodes.WaitForSyncAsync(Cancel),
-            caches.RevisionSecrets.WaitForSyncAsync(Cancel),
-            caches.Backups.WaitForSyncAsync(Cancel)
-        );
-        var recorder = new EventRecorder(_api, "cpctl-operator", "cp1", _time, NullLogger.Instance);
-        var ofSpec = new SpecRevisionComparison(new ClusterRenderInputs(Guid.Empty, "10.0.0.9:6443", ""), caches.Nodes.List, _time);
-        using var revisions = new RevisionController(
-            _api,
-            recorder,
-            caches.ForSpec,
-            ofSpec,
-            new RevisionsOnDisk(new NodePaths("/nonexistent")),
-            () => null,
-            _time,
-            NullLogger<RevisionController>.Instance
-        );
+        _caches = caches;
         using var rollout = new RolloutController(
-            _api.For(RolloutController.Declaration),
+            _cluster.Kubernetes.For(RolloutController.Declaration),
             new(caches.ControlPlanes, caches.Nodes, caches.RevisionSecrets, caches.Revisions),
-            new FakeGateStore(),
-            _progress,
-            _time,
+            _cluster.Gate,
+            _cluster.Progress,
+            _cluster.Time,
             NullLogger<RolloutController>.Instance
         )
         {
             BackupDelay = _upgrades.Delay,
         };
         using var backups = new BackupController(
-            _api.For(BackupController.Declaration),
-            recorder,
+            _cluster.Kubernetes.For(BackupController.Declaration),
+            new EventRecorder(_cluster.Kubernetes, "cpctl-operator", "cp1", _cluster.Time, NullLogger.Instance),
             caches.ControlPlanes,
             caches.Nodes,
             caches.Backups,
             _upgrades,
-            _time,
+            _cluster.Time,
             NullLogger<BackupController>.Instance
         );
-        await revisions.ReconcileAsync(Cancel);
         await rollout.ReconcileAsync(Cancel);
         await backups.ReconcileAsync(Cancel);
-        await stop.CancelAsync();
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Task.WhenAll(running));
     }
 }
