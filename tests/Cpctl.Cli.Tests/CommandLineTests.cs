@@ -87,13 +87,24 @@ public sealed class CommandLineTests : IDisposable
     }
 
     [Theory]
-    [InlineData("restore objects -n shop")]
-    [InlineData("restore --in-place --at latest")]
-    [InlineData("backup diff --at 100 --to 200")]
-    public async Task Run_NoLocationAndNoCluster_AsksForALocation(string line)
+    [InlineData("restore objects -n shop", "no backup was named")]
+    [InlineData("restore --in-place --at latest", "no backup was named")]
+    [InlineData("backup diff --at 100 --to 200", "no backup was named")]
+    [InlineData("bootstrap --config /nonexistent.yaml", "/nonexistent.yaml")]
+    [InlineData("bootstrap --manifest /nonexistent.yaml", "/nonexistent.yaml")]
+    [InlineData("render --config /nonexistent.yaml --output /nonexistent", "/nonexistent.yaml")]
+    [InlineData("join nowhere:port --token x --ca-cert-hash y", "nowhere:port", "--token", "--ca-cert-hash")]
+    [InlineData("recover --dry-run quorum --yes", "Write the options after quorum.")]
+    [InlineData("etcd alarms --host a disarm", "Write --host after disarm.")]
+    [InlineData("etcd status --host a;b", "is not a host")]
+    [InlineData("recover", "needs a file or a subcommand")]
+    [InlineData("images list --kubeconfig /nonexistent.conf", "--filename")]
+    [InlineData("backup list s3://", "does not name a bucket")]
+    public async Task Run_InputThatIsMissingOrMalformed_NamesItAndExitsWith2(string line, params string[] named)
     {
         var run = await RunAsync(line);
-        run.AssertError(2, "no backup was named");
+
+        run.AssertError(2, named);
     }
 
     [Theory]
@@ -153,16 +164,6 @@ public sealed class CommandLineTests : IDisposable
         run.AssertError(2, "spec.version", "spec.colour", "bad.yaml:3");
     }
 
-    [Theory]
-    [InlineData("bootstrap --config /nonexistent.yaml")]
-    [InlineData("bootstrap --manifest /nonexistent.yaml")]
-    [InlineData("render --config /nonexistent.yaml --output /nonexistent")]
-    public async Task Run_MissingConfig_NamesItAndExitsWith2(string line)
-    {
-        var run = await RunAsync(line);
-        run.AssertError(2, "/nonexistent.yaml");
-    }
-
     [Fact]
     public async Task Bootstrap_EverythingWrong_TellsAllAtOnceAndChangesNothing()
     {
@@ -199,13 +200,6 @@ public sealed class CommandLineTests : IDisposable
             TemporaryNode.Write(_node.Paths.At(socket));
         var run = await RunAsync(line);
         run.AssertError(2, "containerd.sock and /run/crio/crio.sock", "--cri-socket");
-    }
-
-    [Fact]
-    public async Task Join_MalformedArguments_NamesAllAndExitsWith2()
-    {
-        var run = await RunAsync("join nowhere:port --token x --ca-cert-hash y");
-        run.AssertError(2, "nowhere:port", "--token", "--ca-cert-hash");
     }
 
     [Fact]

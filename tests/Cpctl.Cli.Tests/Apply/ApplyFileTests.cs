@@ -6,7 +6,7 @@ using Cpctl.Workstation.Files;
 
 namespace Cpctl.Cli.Tests.Apply;
 
-/// <summary>Files and command lines that are refused before any connection is made.</summary>
+/// <summary>Files that are refused before any connection is made.</summary>
 [Trait("Category", "Unit")]
 public sealed class ApplyFileTests : IDisposable
 {
@@ -69,18 +69,6 @@ public sealed class ApplyFileTests : IDisposable
             (string?)objects.Cluster!["manifests"]![0]!["configMap"]
         );
         Assert.Equal(0, (await CommandRun.OfAsync(_node, "config", "validate", Config)).ExitCode);
-    }
-
-    [Theory]
-    [InlineData("recover --dry-run quorum --yes", "Write the options after quorum.")]
-    [InlineData("etcd alarms --host a disarm", "Write --host after disarm.")]
-    [InlineData("etcd status --host a;b", "is not a host")]
-    [InlineData("recover", "needs a file or a subcommand")]
-    public async Task Command_OptionsThatWouldBeMisread_AreRefused(string line, string error)
-    {
-        var run = await CommandRun.OfAsync(_node, line.Split(' '));
-
-        run.AssertError(2, error);
     }
 
     private Task WriteAsync(string hosts) =>

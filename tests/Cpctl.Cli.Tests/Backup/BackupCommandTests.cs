@@ -36,26 +36,20 @@ public sealed class BackupCommandTests : IDisposable
         Assert.Equal("precious", await File.ReadAllTextAsync(KeyFile, TestContext.Current.CancellationToken));
     }
 
-    [Fact]
-    public async Task Create_NoRecipient_IsRefusedAndSaysHow()
-    {
-        var run = await RunAsync("create");
-
-        run.AssertError(3, "cpctl backup keygen");
-    }
-
     /// <summary>The node has no etcd, so the command ends with 2 once it has recipients.</summary>
     [Theory]
     [InlineData("recipients", 0, 2, "using the recipients of spec.backup\n")]
     [InlineData("recipients", 60, 2, "as this node last saw it")]
     [InlineData("plaintext", 0, 3, "add --plaintext")]
     [InlineData("damaged", 0, 3, "no recipient was given")]
+    [InlineData("missing", 0, 3, "cpctl backup keygen")]
     public async Task Create_NoRecipient_TakesThoseOfTheSpec(string spec, int minutesOld, int code, string said)
     {
         BackupSpec backup =
             spec == "plaintext" ? new() { Plaintext = true } : new() { Recipients = [AgeIdentity.Create().Recipient.ToString()] };
         var then = new FakeTimeProvider(TimeProvider.System.GetUtcNow().AddMinutes(-minutesOld));
-        new ControlPlaneDiskCopy(_node.Paths, then).Keep(new ControlPlane { Spec = new() { Backup = backup } });
+        if (spec != "missing")
+            new ControlPlaneDiskCopy(_node.Paths, then).Keep(new ControlPlane { Spec = new() { Backup = backup } });
         if (spec == "damaged")
             TemporaryNode.Write(_node.Paths.ControlPlaneFile, "{");
 

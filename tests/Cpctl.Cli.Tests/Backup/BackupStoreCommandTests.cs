@@ -80,13 +80,6 @@ public sealed class BackupStoreCommandTests : IDisposable
         Assert.Equal(2, (await RunAsync("copy", Path.Combine(There, "cpctl-other.tar"), Copies)).ExitCode);
     }
 
-    [Fact]
-    public async Task List_BucketWithoutAName_IsBadInput()
-    {
-        var run = await RunAsync("list", "s3://");
-        run.AssertError(2, "does not name a bucket");
-    }
-
     /// <summary>Adds a backup file made at the given hour, with its metadata record, and returns its name.</summary>
     private string Add(int hour, string? etcdClusterId = null)
     {

@@ -22,20 +22,14 @@ public sealed class InspectTests : IDisposable
         Assert.Contains(file, run.Error, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task BackupInspect_NothingThere_IsBadInput()
+    [Theory]
+    [InlineData("backup", "tmp/none.db", "No such file")]
+    [InlineData("etcd", "", "not an etcd data directory")]
+    public async Task Inspect_NothingThere_IsBadInput(string command, string path, string why)
     {
-        var run = await CommandRun.OfAsync(_node, "backup", "inspect", _node.Paths.At("tmp/none.db"));
+        var run = await CommandRun.OfAsync(_node, command, "inspect", Path.Combine(_node.Paths.Root, path));
 
-        run.AssertError(2, "No such file");
-    }
-
-    [Fact]
-    public async Task EtcdInspect_NoDataDirectory_IsBadInput()
-    {
-        var run = await CommandRun.OfAsync(_node, "etcd", "inspect", _node.Paths.Root);
-
-        run.AssertError(2, "not an etcd data directory");
+        run.AssertError(2, why);
     }
 
     [Fact]

@@ -46,12 +46,5 @@ public sealed class ImagesCommandTests : IDisposable
         run.AssertError(4, "container runtime does not answer");
     }
 
-    [Fact]
-    public async Task List_NeitherConfigurationNorCluster_NamesBothWays()
-    {
-        var run = await RunAsync("list", "--kubeconfig", "/nonexistent.conf");
-        run.AssertError(2, "--filename");
-    }
-
     private Task<CommandRun> RunAsync(params string[] arguments) => CommandRun.OfAsync(_node, ["images", .. arguments]);
 }

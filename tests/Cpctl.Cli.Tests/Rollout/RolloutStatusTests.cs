@@ -220,11 +220,18 @@ public sealed class RolloutStatusTests : IDisposable
         Assert.Equal(1, await WatchAsync(TimeSpan.Zero));
     }
 
-    [Fact]
-    public async Task Show_NobodyRenewsTheStatus_IsStalledAndExitsWith1()
+    /// <summary>Who may only read is refused for that, which explains nothing about operators.</summary>
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Show_NobodyRenewsTheStatus_IsStalledAndExitsWith1(bool mayWrite)
     {
         PutCompleteRollout();
         _simulation.Time.Advance(TimeSpan.FromSeconds(20));
+        const string Refusal =
+            "controlplanes.cpctl.dev \"cluster\" is forbidden: User \"viewer\" cannot patch resource \"controlplanes/status\"";
+        if (!mayWrite)
+            RefuseWrites(HttpStatusCode.Forbidden, "Forbidden", Refusal);
 
         Assert.Equal(1, await _simulation.PassAsync(ShowAsync(OutputFormat.Json)));
 
@@ -234,6 +241,7 @@ public sealed class RolloutStatusTests : IDisposable
             (string?)_simulation.Json["reason"],
             StringComparison.Ordinal
         );
+        Assert.DoesNotContain("refused", (string?)_simulation.Json["reason"], StringComparison.Ordinal);
     }
 
     [Fact]
@@ -270,23 +278,6 @@ public sealed class RolloutStatusTests : IDisposable
             StringComparison.Ordinal
         );
         Assert.Contains("delete its configuration", reason, StringComparison.Ordinal);
-    }
-
-    /// <summary>Who may only read is refused for that, which explains nothing about operators.</summary>
-    [Fact]
-    public async Task Show_NobodyRenewsAndThisUserMayNotWrite_BlamesNoRights()
-    {
-        PutCompleteRollout();
-        _simulation.Time.Advance(TimeSpan.FromSeconds(20));
-        RefuseWrites(
-            HttpStatusCode.Forbidden,
-            "Forbidden",
-            "controlplanes.cpctl.dev \"cluster\" is forbidden: User \"viewer\" cannot patch resource \"controlplanes/status\""
-        );
-
-        Assert.Equal(1, await _simulation.PassAsync(ShowAsync(OutputFormat.Json)));
-
-        Assert.DoesNotContain("refused", (string?)_simulation.Json["reason"], StringComparison.Ordinal);
     }
 
     /// <summary>The clocks of this machine and of the operator's differ: that says nothing.</summary>

@@ -309,6 +309,7 @@ public sealed class ClusterConfigReaderTests
     [InlineData("v1.20.2\n  clusterName: 1.10", "spec.clusterName", "in quotes: \"1.10\"")]
     [InlineData("v1.20.2\n  certSANs: [1e3]", "spec.certSANs[0]", "in quotes: \"1e3\"")]
     [InlineData("v1.20.2\n  certSANs: [0x1F]", "spec.certSANs[0]", "in quotes: \"0x1F\"")]
+    [InlineData("v1.20.2\n  apiServer: {extraArgs: {feature: 1.20}}", "spec.apiServer.extraArgs.feature", "in quotes: \"1.20\"")]
     public void Read_NumberForText_AdvisesWhatWasWritten(string version, string path, string advice)
     {
         var problem = Assert.Single(Read($"  version: {version}\n").Problems);
@@ -326,6 +327,8 @@ public sealed class ClusterConfigReaderTests
     [InlineData("  version: v1.20.2\n  clusterName: kub\u0435rnetes\n", "U+0435 after \"kub\"")]
     [InlineData("  version: v1.20.2\n  certSANs: [\"\u200fapi.example.org\"]\n", "U+200F at its beginning")]
     [InlineData("  version: v1.20.2\n  clu\u200bsterName: a\n", "U+200B after")]
+    [InlineData("  version: v1.20.2\n  certSANs: [\"\u2010api.example.org\"]\n", "U+2010 at its beginning")]
+    [InlineData("  version: v1.20.2\n  certSANs: [\"api\u2024example.org\"]\n", "U+2024 after \"api\"")]
     public void Read_HiddenCharacter_IsNamedWithItsPlace(string spec, string words)
     {
         var problem = Assert.Single(Read(spec).Problems);
