@@ -19,43 +19,21 @@ public class ReadyApiServerTrackerTests
         Assert.Equal([false, false, true, false, false], [After(false), After(true), After(false), After(false), After(false)]);
     }
 
-    [Fact]
-    public void Observe_NobodyEverAnswered_PublishesNone() => AssertPublished("", ("a", false), ("b", false));
-
-    [Fact]
-    public void Observe_FirstGoodAnswer_IsEnough()
+    /// <param name="rounds">The answers of each round: a server's name, with a minus if it is not ready.</param>
+    /// <param name="published">After each round.</param>
+    [Theory]
+    [InlineData("-a -b", "")] // nobody has ever answered
+    [InlineData("a -b, a b", "a, a b")] // the first good answer is enough
+    [InlineData("a b, a -b, a -b", "a b, a b, a")] // one lost answer changes nothing
+    [InlineData("a b, a", "a b, a")] // a node that is gone is taken out at once
+    [InlineData("a b, -a -b, -a -b, -a", "a b, a b, a b, a")] // the last ones stay if nobody answers
+    public void Observe_RoundsOfAnswers_PublishesWhoCanServe(string rounds, string published)
     {
-        AssertPublished("a", ("a", true), ("b", false));
-        AssertPublished("a b", ("a", true), ("b", true));
-    }
+        foreach (var (answers, expected) in rounds.Split(", ").Zip(published.Split(", ")))
+        {
+            _servers.Observe(answers.Split(' ').ToDictionary(answer => answer.TrimStart('-'), answer => answer[0] != '-'));
 
-    [Fact]
-    public void Observe_OneLostAnswer_ChangesNothing()
-    {
-        AssertPublished("a b", ("a", true), ("b", true));
-        AssertPublished("a b", ("a", true), ("b", false));
-        AssertPublished("a", ("a", true), ("b", false));
-    }
-
-    [Fact]
-    public void Observe_NodeIsGone_IsTakenOutAtOnce()
-    {
-        AssertPublished("a b", ("a", true), ("b", true));
-        AssertPublished("a", ("a", true));
-    }
-
-    [Fact]
-    public void Observe_NobodyAnswersAnyMore_KeepsTheLast()
-    {
-        AssertPublished("a b", ("a", true), ("b", true));
-        AssertPublished("a b", ("a", false), ("b", false));
-        AssertPublished("a b", ("a", false), ("b", false));
-        AssertPublished("a", ("a", false));
-    }
-
-    private void AssertPublished(string expected, params (string Address, bool Ready)[] answers)
-    {
-        _servers.Observe(answers.ToDictionary(answer => answer.Address, answer => answer.Ready));
-        Assert.Equal(expected, string.Join(' ', _servers.Published));
+            Assert.Equal(expected, string.Join(' ', _servers.Published));
+        }
     }
 }

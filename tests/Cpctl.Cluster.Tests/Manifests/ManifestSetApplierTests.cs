@@ -74,17 +74,6 @@ public class ManifestSetApplierTests
     }
 
     [Fact]
-    public async Task Run_RefusedObject_StandsInNobodysWay()
-    {
-        Refuse("one", "data: Invalid value");
-
-        var report = await RunAsync(Set("a", Map("one"), Map("two")));
-
-        Assert.Equal([Two], _objects.Paths);
-        Assert.Equal("ConfigMap one of set a: data: Invalid value; correct the manifest", Assert.Single(report.Problems));
-    }
-
-    [Fact]
     public async Task Run_ObjectThatLeftItsSet_IsDeletedAndForgotten()
     {
         await RunAsync(Set("a", Map("one"), Map("two")));
@@ -324,12 +313,14 @@ public class ManifestSetApplierTests
     }
 
     [Fact]
-    public async Task Run_RefusedObject_FailsItsOwnLineAndNoOtherRollout()
+    public async Task Run_RefusedObject_FailsItsOwnLineAndStandsInNobodysWay()
     {
-        Refuse("one");
+        Refuse("one", "data: Invalid value");
 
         var report = await RunAsync(Set(ManifestsReference.Dns, Map("own")), Set("a", Map("one"), Map("two")));
 
+        Assert.Equal(["/api/v1/namespaces/default/configmaps/own", Two], _objects.Paths);
+        Assert.Equal("ConfigMap one of set a: data: Invalid value; correct the manifest", Assert.Single(report.Problems));
         Assert.Equal((BatchRolloutSummary.Failed, 1, 2), Progress(report));
         Assert.True(RolloutsCompleteRule.Decide(ManifestsRollout.Lines(_cluster, report), _cluster.Metadata.Generation).IsTrue);
     }

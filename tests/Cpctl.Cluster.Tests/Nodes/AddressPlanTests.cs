@@ -6,29 +6,17 @@ namespace Cpctl.Cluster.Tests.Nodes;
 [Trait("Category", "Unit")]
 public sealed class AddressPlanTests
 {
-    private static readonly ControlPlaneNode Other = Node("cp2", "10.0.0.2", "10.0.0.2");
-
     [Theory]
-    [InlineData(null, null)] // an older agent reports no address
-    [InlineData("10.0.0.1", null)]
-    [InlineData("10.0.0.9", "10.0.0.9")]
-    public void For_WhatTheAgentSays_IsTakenOver(string? said, string? expected) =>
-        Assert.Equal((expected, null), NodeAddressChangePlanner.For(Node("cp1", "10.0.0.1", said), [Node("cp1", "10.0.0.1", said), Other]));
-
-    [Fact]
-    public void For_AnothersAddress_IsRefused()
+    [InlineData(null, "10.0.0.2", null, null)] // an older agent reports no address
+    [InlineData("10.0.0.1", "10.0.0.2", null, null)]
+    [InlineData("10.0.0.9", "10.0.0.2", "10.0.0.9", null)]
+    [InlineData("10.0.0.2", "10.0.0.2", null, "10.0.0.2 is the address of cp2")]
+    [InlineData("10.0.0.2", "10.0.0.7", "10.0.0.2", null)] // cp2 has moved, too
+    public void For_WhatTheAgentSays_IsTakenOverUnlessAnotherNodeHasIt(string? said, string otherSaid, string? expected, string? refusal)
     {
-        var node = Node("cp1", "10.0.0.1", "10.0.0.2");
+        var node = Node("cp1", "10.0.0.1", said);
 
-        Assert.Equal((null, "10.0.0.2 is the address of cp2"), NodeAddressChangePlanner.For(node, [node, Other]));
-    }
-
-    [Fact]
-    public void For_TheFormerAddressOfOneThatHasMovedToo_IsTakenOver()
-    {
-        var node = Node("cp1", "10.0.0.1", "10.0.0.2");
-
-        Assert.Equal(("10.0.0.2", null), NodeAddressChangePlanner.For(node, [node, Node("cp2", "10.0.0.2", "10.0.0.7")]));
+        Assert.Equal((expected, refusal), NodeAddressChangePlanner.For(node, [node, Node("cp2", "10.0.0.2", otherSaid)]));
     }
 
     [Fact]
@@ -37,7 +25,7 @@ public sealed class AddressPlanTests
         var worker = Node("w1", "10.0.0.1", "10.0.0.9");
         worker = worker with { Spec = worker.Spec with { Role = NodeRoles.Worker } };
 
-        Assert.Equal((null, null), NodeAddressChangePlanner.For(worker, [worker, Other]));
+        Assert.Equal((null, null), NodeAddressChangePlanner.For(worker, [worker, Node("cp2", "10.0.0.2", "10.0.0.2")]));
     }
 
     private static ControlPlaneNode Node(string name, string ip, string? said) =>

@@ -24,20 +24,6 @@ public sealed class PruneTests
     private bool IsCordoned => _api.Get(ResourceTypes.Nodes, null, "w1").Spec?.Unschedulable == true;
 
     [Fact]
-    public async Task Drain_AReadyNode_IsCordonedAndThenLosesItsPods()
-    {
-        PutNode("w1", isReady: true);
-        PutPod("w1", isReady: true);
-        _api.Created = _ => _api.DeleteAsync(ResourceTypes.Pods, "kube-system", "dns-w1", Cancel);
-
-        await DrainAsync();
-
-        Assert.True(IsCordoned);
-        Assert.Equal(["patch", "create", "delete"], _api.Writes.Select(write => write.Split(' ')[0]));
-        Assert.Contains("/pods/dns-w1/eviction", _api.Writes[1], StringComparison.Ordinal);
-    }
-
-    [Fact]
     public async Task Drain_ABudgetThatNeverAllowsIt_FailsAndNamesThePod()
     {
         PutNode("w1", isReady: true);
@@ -84,6 +70,8 @@ public sealed class PruneTests
         var before = _api.Writes.TakeWhile(write => write != $"patch {Requested}");
         Assert.Equal(drains ? "patch create delete" : "", string.Join(' ', before.Select(write => write.Split(' ')[0])));
         Assert.Contains($"patch {Requested}", _api.Writes);
+        Assert.Equal(drains, IsCordoned);
+        Assert.Equal(drains, before.Any(write => write.Contains("/pods/dns-w1/eviction", StringComparison.Ordinal)));
     }
 
     [Fact]

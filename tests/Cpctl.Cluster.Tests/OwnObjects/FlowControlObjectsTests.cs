@@ -38,20 +38,13 @@ public sealed class FlowControlObjectsTests
     }
 
     [Theory]
-    [InlineData("v2")]
-    [InlineData("v1alpha1")]
-    public async Task Manifests_OnlyUnknownVersions_AreNone(string served)
-    {
-        _api.Raw[Path] = Group(served);
-        Assert.Empty(await FlowControlObjects.ManifestsAsync(_api, TestContext.Current.CancellationToken));
-    }
-
-    [Theory]
+    [InlineData("""{"versions":[{"version":"v2"}]}""")]
+    [InlineData("""{"versions":[{"version":"v1alpha1"}]}""")]
     [InlineData("[]")]
     [InlineData("{}")]
     [InlineData("""{"versions":7}""")]
     [InlineData("<html>")]
-    public async Task Manifests_AnotherAnswer_AreNone(string answer)
+    public async Task Manifests_AnswerWithoutAKnownVersion_AreNone(string answer)
     {
         _api.Raw[Path] = answer;
         Assert.Empty(await FlowControlObjects.ManifestsAsync(_api, TestContext.Current.CancellationToken));

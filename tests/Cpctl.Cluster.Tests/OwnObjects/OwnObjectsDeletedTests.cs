@@ -104,16 +104,6 @@ public sealed class OwnObjectsDeletedTests : IDisposable
         Assert.NotNull(await new SignersSecretStore(_api).RecipientAsync("cp1", Cancel));
     }
 
-    [Fact]
-    public async Task Ensure_NothingIsMissing_NothingIsWritten()
-    {
-        await EnsureAsync();
-        var before = (_api.Applied.Count, _api.Writes.Count);
-        await EnsureAsync();
-
-        Assert.Equal(before, (_api.Applied.Count, _api.Writes.Count));
-    }
-
     [Theory]
     [InlineData("v1.29.9", 0)]
     [InlineData("v1.30.0", 4)]
@@ -330,12 +320,12 @@ public sealed class OwnObjectsDeletedTests : IDisposable
             await _api.ApplyAsync(binding, "somebody", Cancel);
 
         await RoundsAsync(1);
-        var written = _api.Applied.Count;
+        var written = (_api.Applied.Count, _api.Writes.Count);
         await RoundsAsync(2);
 
         var stored = await _api.TryGetAsync(binding, Cancel);
         Assert.Equal(subjects, string.Join(", ", stored!["subjects"]!.AsArray().Select(one => $"{one!["kind"]} {one["name"]}")));
-        Assert.Equal(written, _api.Applied.Count);
+        Assert.Equal(written, (_api.Applied.Count, _api.Writes.Count));
         Assert.Empty(Applied("ClusterRoleBinding view"));
     }
 

@@ -57,6 +57,7 @@ public sealed class ControlPlaneStatusTests : IAsyncLifetime
             status.Nodes.Select(node => $"{node.Name} {node.CurrentRevision}/{node.TargetRevision} {node.Ready}")
         );
         Assert.Equal(_cluster.Time.GetUtcNow().AddDays(1), status.SoonestCertificateExpiry);
+        Assert.Equal("no lasting problems", Degraded.Message);
     }
 
     [Fact]
@@ -212,29 +213,17 @@ public sealed class ControlPlaneStatusTests : IAsyncLifetime
         );
     }
 
-    [Fact]
-    public async Task Reconcile_SpecBreaksARule_SaysWhich()
-    {
-        var spec = TestSpecs.Spec();
-        spec.Networking = new NetworkingSpec { DnsDomain = "other.local" };
-        _cluster.SetSpec(spec);
-        await _cluster.ReconcileStatusAsync();
-
-        Assert.Equal(("False", "Invalid"), (SpecValid.Status, SpecValid.Reason));
-        Assert.Contains("spec.networking.dnsDomain", SpecValid.Message, StringComparison.Ordinal);
-        Assert.Equal("SpecInvalid", _cluster.Condition(ConditionTypes.Upgradeable).Reason);
-    }
-
     [Theory]
     [InlineData(3, "True", "AsExpected")]
     [InlineData(2, "True", "AsExpected")]
     [InlineData(1, "False", "EtcdWithoutQuorum")]
-    public async Task Reconcile_EtcdVoters_DecideAboutAvailability(int healthy, string status, string reason)
+    public async Task Reconcile_EtcdVoters_DecideAboutAvailabilityAndAreLeftAlone(int healthy, string status, string reason)
     {
         PutMembers([.. Enumerable.Range(1, 3).Select(i => Voter($"cp{i}", $"{i}", isHealthy: i <= healthy))]);
         await _cluster.ReconcileStatusAsync();
 
         Assert.Equal((status, reason), (Available.Status, Available.Reason));
+        Assert.Equal(3, _cluster.ControlPlane.Status!.Etcd!.Members.Count);
     }
 
     [Fact]
@@ -245,15 +234,6 @@ public sealed class ControlPlaneStatusTests : IAsyncLifetime
 
         Assert.Equal("EtcdMemberWithoutNode", Degraded.Reason);
         Assert.DoesNotContain("bootstrap", Degraded.Message, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task Reconcile_EtcdsPartOfTheStatus_IsLeftAlone()
-    {
-        PutMembers(Voter("cp1", "1"));
-        await _cluster.ReconcileStatusAsync();
-
-        Assert.Single(_cluster.ControlPlane.Status!.Etcd!.Members);
     }
 
     [Fact]

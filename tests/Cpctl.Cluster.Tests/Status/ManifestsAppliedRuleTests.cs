@@ -85,16 +85,7 @@ public class ManifestsAppliedRuleTests
 
         var notice = Assert.Single(_cluster.ControlPlane.Status!.Notices, one => one.Reason == NoticeReasons.SetKept);
         Assert.Matches("^set net has left the spec.*`kubectl delete it`", notice.Message);
-        Assert.Equal(ConditionReasons.ObjectsKept, ManifestsApplied.Reason);
-    }
-
-    [Fact]
-    public async Task Reconcile_AnotherOperatorLeads_RepeatsTheConditionUntilItKnows()
-    {
-        await ReconcileAsync(new(1, 1, [], []));
-        await ReconcileAsync(report: null);
-
-        Assert.Equal(ConditionStatus.True, ManifestsApplied.Status);
+        Assert.Equal((ConditionStatus.True, ConditionReasons.ObjectsKept), (ManifestsApplied.Status, ManifestsApplied.Reason));
     }
 
     [Fact]

@@ -17,7 +17,7 @@ public sealed class ObservedGenerationTests : IAsyncLifetime
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
     [Fact]
-    public async Task Reconcile_AnEditHasNoRevisionYet_IsNotObservedAndNothingIsComplete()
+    public async Task Reconcile_AnEdit_IsObservedOnlyWithItsRevisionAndNothingIsComplete()
     {
         await _cluster.ReconcileStatusAsync();
         _cluster.SetSpec(StatusSteps.Changed("2h"));
@@ -27,12 +27,8 @@ public sealed class ObservedGenerationTests : IAsyncLifetime
         Assert.Equal(("True", "RevisionPending"), (Progressing.Status, Progressing.Reason));
         Assert.Equal("False", _cluster.Condition(ConditionTypes.Upgradeable).Status);
         Assert.All(_cluster.ControlPlane.Status.Conditions, condition => Assert.Equal(2, condition.ObservedGeneration));
-    }
 
-    [Fact]
-    public async Task Reconcile_TheRolloutHasNotSeenTheNewRevisionYet_NothingIsComplete()
-    {
-        _cluster.SetSpec(StatusSteps.Changed("2h"));
+        // The revision exists, but the rollout has not seen it yet.
         await _cluster.ReconcileRevisionsAsync();
         await _cluster.ReconcileStatusAsync();
 
@@ -69,7 +65,7 @@ public sealed class ObservedGenerationTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Reconcile_SpecMakesNoRevision_IsObservedAndNotAsExpected()
+    public async Task Reconcile_SpecBreaksARule_IsObservedAndSaysWhich()
     {
         var spec = TestSpecs.Spec();
         spec.Networking = new NetworkingSpec { DnsDomain = "other.local" };
@@ -79,6 +75,10 @@ public sealed class ObservedGenerationTests : IAsyncLifetime
 
         Assert.Equal((2, 1), (_cluster.ControlPlane.Status!.ObservedGeneration, _cluster.ControlPlane.Status.ProvenGeneration));
         Assert.Equal(("False", "SpecInvalid"), (Progressing.Status, Progressing.Reason));
+        var valid = _cluster.Condition(ConditionTypes.SpecValid);
+        Assert.Equal(("False", "Invalid"), (valid.Status, valid.Reason));
+        Assert.Contains("spec.networking.dnsDomain", valid.Message, StringComparison.Ordinal);
+        Assert.Equal("SpecInvalid", _cluster.Condition(ConditionTypes.Upgradeable).Reason);
     }
 
     [Fact]
@@ -115,13 +115,5 @@ public sealed class ObservedGenerationTests : IAsyncLifetime
         await _cluster.ReconcileStatusAsync();
 
         Assert.Equal(TimeSpan.FromSeconds(3), _cluster.StatusRequeue);
-    }
-
-    [Fact]
-    public async Task Reconcile_NothingIsDegraded_ClaimsOnlyThatNoProblemLasts()
-    {
-        await _cluster.ReconcileStatusAsync();
-
-        Assert.Equal("no lasting problems", _cluster.Condition(ConditionTypes.Degraded).Message);
     }
 }

@@ -27,17 +27,11 @@ public sealed class StatusReportBuilderTests
     [InlineData("Available", "Unknown", "not available: why")]
     [InlineData("Degraded", "True", "degraded: why")]
     [InlineData("SpecValid", "False", "is invalid: why")]
-    public void OfCluster_BadCondition_IsAProblem(string type, string status, string expected)
+    [InlineData("ManifestsApplied", "True", "without running pods: why", "NoPods")]
+    public void OfCluster_BadCondition_IsAProblem(string type, string status, string expected, string? reason = null)
     {
-        var cluster = ClusterWith(Condition(type, status, "why"));
+        var cluster = ClusterWith(Condition(type, status, "why", reason));
         ExpectProblem(expected, cluster, Node("cp1"));
-    }
-
-    [Fact]
-    public void OfCluster_ManifestsWithoutPods_AreAProblemAlthoughTheyAreApplied()
-    {
-        var cluster = ClusterWith(Condition("ManifestsApplied", "True", "why", reason: "NoPods"));
-        ExpectProblem("without running pods: why", cluster, Node("cp1"));
     }
 
     [Theory]

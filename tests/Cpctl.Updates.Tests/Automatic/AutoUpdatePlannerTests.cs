@@ -170,17 +170,6 @@ public sealed class AutoUpdatePlannerTests
         Assert.Equal(("v1.30.3", null, null), (next.Available?.Name, next.Blocked, next.Target));
     }
 
-    [Fact]
-    public void Next_ReleaseFailedBefore_IsNeverTriedAgainButALaterOneIs()
-    {
-        var status = new UpdatesStatus { Failed = [Failed] };
-
-        var waits = Next(Situations.ControlPlane(), status);
-        Assert.Equal((null, ConditionReasons.ReleaseFailed), (waits.Target, waits.Blocked?.Reason));
-        var goesOn = Next(Situations.ControlPlane(), status, null, Situations.Next, TestPublisher.Release("v1.30.4", Now));
-        Assert.Equal("v1.30.4", goesOn.Target?.Name);
-    }
-
     [Theory]
     [InlineData(1, false)]
     [InlineData(-1, true)]

@@ -84,26 +84,19 @@ public sealed class TrialControllerTests
     }
 
     [Theory]
-    [InlineData("v1.34.4", null, null)]
-    [InlineData("v1.35.0", null, "spec.version")]
-    [InlineData(New, "emulated_version", "spec.scheduler.extraArgs.emulated_version")]
-    public async Task EditInATrial_IsRefusedIfItEndangersTheUndo(string version, string? flag, string? refused)
+    [InlineData("v1.34.4", null, null, null)]
+    [InlineData("v1.35.0", null, null, "spec.version")]
+    [InlineData(New, "emulated_version", null, "spec.scheduler.extraArgs.emulated_version")]
+    [InlineData(New, null, "r.example/cpctl:0.2.0", "spec.images.cpctl")] // it knows no trials
+    [InlineData(New, null, "r.example/cpctl:0.3.0-5f1e", null)]
+    public async Task EditInATrial_IsRefusedIfItEndangersTheUndo(string version, string? flag, string? cpctl, string? refused)
     {
         await BeginAsync();
         var spec = Spec(version);
         if (flag is not null)
             spec.Scheduler.ExtraArgs = new Dictionary<string, string>(StringComparer.Ordinal) { [flag] = "1.34" };
-
-        Assert.Equal(refused, (await ProblemsAsync(spec)).Select(problem => problem.Path).SingleOrDefault());
-    }
-
-    [Theory]
-    [InlineData("r.example/cpctl:0.2.0", "spec.images.cpctl")]
-    [InlineData("r.example/cpctl:0.3.0-5f1e", null)]
-    public async Task CpctlImageInATrial_IsRefusedIfItKnowsNoTrials(string image, string? refused)
-    {
-        await BeginAsync();
-        var spec = Spec(New) with { Images = new() { Cpctl = image } };
+        if (cpctl is not null)
+            spec.Images = new() { Cpctl = cpctl };
 
         Assert.Equal(refused, (await ProblemsAsync(spec)).Select(problem => problem.Path).SingleOrDefault());
     }
