@@ -25,9 +25,18 @@ internal sealed class TestNode : IDisposable
 
     internal NodeIdentity Identity { get; set; }
 
+    internal string ServerCertificate => PkiFile("apiserver.crt");
+
+    internal string ServerKey => PkiFile("apiserver.key");
+
     public void Dispose() => Directory.Delete(Paths.Root, recursive: true);
 
     internal CredentialsUpdateResult Ensure() => NodeCredentials.EnsureControlPlane(Signers, Settings, Identity, Paths, Time);
 
     internal string PkiFile(string name) => Path.Combine(Paths.PkiDirectory, name);
+
+    internal static void Edit(string path, Func<string, string> change) => File.WriteAllText(path, change(File.ReadAllText(path)));
+
+    /// <summary>Returns the first certificate of a PEM chain, with its line break.</summary>
+    internal static string FirstOf(string chain) => chain[..(chain.IndexOf("-----END CERTIFICATE-----", StringComparison.Ordinal) + 26)];
 }

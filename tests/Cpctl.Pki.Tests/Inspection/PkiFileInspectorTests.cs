@@ -13,16 +13,12 @@ public sealed class PkiFileInspectorTests : IDisposable
 
     public PkiFileInspectorTests() => _node.Ensure();
 
-    private string Certificate => _node.PkiFile("apiserver.crt");
-
-    private string Key => _node.PkiFile("apiserver.key");
-
     public void Dispose() => _node.Dispose();
 
     [Fact]
     public void Inspect_APairOfOurs_IsGoodAndDescribed()
     {
-        var found = Inspect(Certificate, _node.Signers.Cluster.Active);
+        var found = Inspect(_node.ServerCertificate, _node.Signers.Cluster.Active);
 
         Assert.Equal(("key pair", 0), (found.Kind, found.Defects.Count));
         Assert.Equal(["certificate", "issuer 1"], found.Certificates.Select(certificate => certificate.Place));
@@ -62,35 +58,65 @@ public sealed class PkiFileInspectorTests : IDisposable
         Assert.True(found.Certificates[0].HasItsKey);
     }
 
-    public static TheoryData<string, string> Faults =>
-        new()
-        {
-            { "empty", "the file is empty" },
-            { "garbage", "neither PEM nor a kubeconfig" },
-            { "truncated", "damaged or truncated" },
-            { "mismatched", "the key does not belong to the certificate" },
-            { "broken-key", "the private key is unreadable" },
-            { "exposed", "its mode 0644 lets other users" },
-            { "expired", "certificate: expired at" },
-            { "not-yet-valid", "certificate: not valid before" },
-            { "other-authority", "not signed by any of the given CAs" },
-            { "wrong-chain", "not signed by the certificate that follows it" },
-            { "kubeconfig-without-file", "client-certificate" },
-            { "kubeconfig-no-base64", "client-certificate-data is not base64" },
-        };
+    /// <summary>How each fault of the API server's pair is planted, and a part of the message.</summary>
+    private static readonly Dictionary<string, (Action<TestNode> Plant, string Message)> Faults = new(StringComparer.Ordinal)
+    {
+        ["empty"] = (n => File.WriteAllText(n.ServerCertificate, ""), "the file is empty"),
+        ["garbage"] = (n => File.WriteAllBytes(n.ServerCertificate, [0xff, 0xfe, 0, 1, 2]), "neither PEM nor a kubeconfig"),
+        ["truncated"] = (
+            n => TestNode.Edit(n.ServerCertificate, pem => pem[..200] + "\n-----END CERTIFICATE-----\n"),
+            "damaged or truncated"
+        ),
+        ["mismatched"] = (
+            n => File.WriteAllText(n.ServerKey, PrivateKey.Create(n.Settings.KeyAlgorithm).ToPem()),
+            "the key does not belong to the certificate"
+        ),
+        ["broken-key"] = (
+            n => File.WriteAllText(n.ServerKey, "-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n"),
+            "the private key is unreadable"
+        ),
+        ["exposed"] = (n => File.SetUnixFileMode(n.ServerKey, FileModes.Public), "its mode 0644 lets other users"),
+        ["expired"] = (n => n.Time.Advance(TimeSpan.FromDays(366)), "certificate: expired at"),
+        ["not-yet-valid"] = (n => n.Time.AdjustTime(n.Time.GetUtcNow() - TimeSpan.FromDays(1)), "certificate: not valid before"),
+        ["wrong-chain"] = (
+            n => TestNode.Edit(n.ServerCertificate, pem => TestNode.FirstOf(pem) + n.Signers.Etcd.Active.CertificatePem),
+            "not signed by the certificate that follows it"
+        ),
+    };
+
+    public static TheoryData<string> FaultNames => [.. Faults.Keys];
 
     [Theory]
-    [MemberData(nameof(Faults))]
-    public void Inspect_ABadFile_SaysWhatIsWrong(string fault, string expected)
+    [MemberData(nameof(FaultNames))]
+    public void Inspect_ABadFile_SaysWhatIsWrong(string fault)
     {
-        var (path, authority) = Break(fault);
-        Assert.Contains(Inspect(path, authority).Defects, defect => defect.Contains(expected, StringComparison.Ordinal));
+        Faults[fault].Plant(_node);
+        AssertDefect(Faults[fault].Message, Inspect(_node.ServerCertificate));
+    }
+
+    [Fact]
+    public void Inspect_AgainstAnotherAuthority_IsNotSigned() =>
+        AssertDefect("not signed by any of the given CAs", Inspect(_node.ServerCertificate, _node.Signers.Etcd.Active));
+
+    [Fact]
+    public void Inspect_AKubeconfigWithoutItsFile_NamesTheField()
+    {
+        File.Delete(_node.PkiFile("scheduler.crt"));
+        AssertDefect("client-certificate", Inspect(_node.Paths.SchedulerKubeconfig));
+    }
+
+    [Fact]
+    public void Inspect_AKubeconfigWithDamagedData_NamesTheField()
+    {
+        var path = _node.Paths.AdminKubeconfig;
+        TestNode.Edit(path, text => text.Replace("client-certificate-data: ", "client-certificate-data: ....", StringComparison.Ordinal));
+        AssertDefect("client-certificate-data is not base64", Inspect(path));
     }
 
     [Fact]
     public void Inspect_WhateverItFinds_ShowsNoKey()
     {
-        var secret = File.ReadAllLines(Key)[1];
+        var secret = File.ReadAllLines(_node.ServerKey)[1];
         Assert.DoesNotContain(
             secret,
             string.Join(
@@ -103,61 +129,8 @@ public sealed class PkiFileInspectorTests : IDisposable
         );
     }
 
-    private (string Path, CaKeyPair? Authority) Break(string fault)
-    {
-        switch (fault)
-        {
-            case "empty":
-                File.WriteAllText(Certificate, "");
-                break;
-            case "garbage":
-                File.WriteAllBytes(Certificate, [0xff, 0xfe, 0, 1, 2]);
-                break;
-            case "truncated":
-                File.WriteAllText(Certificate, File.ReadAllText(Certificate)[..200] + "\n-----END CERTIFICATE-----\n");
-                break;
-            case "mismatched":
-                File.WriteAllText(Key, PrivateKey.Create(_node.Settings.KeyAlgorithm).ToPem());
-                break;
-            case "broken-key":
-                File.WriteAllText(Key, "-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n");
-                break;
-            case "exposed":
-                File.SetUnixFileMode(Key, FileModes.Public);
-                break;
-            case "expired":
-                _node.Time.Advance(TimeSpan.FromDays(366));
-                break;
-            case "not-yet-valid":
-                _node.Time.AdjustTime(_node.Time.GetUtcNow() - TimeSpan.FromDays(1));
-                break;
-            case "other-authority":
-                return (Certificate, _node.Signers.Etcd.Active);
-            case "wrong-chain":
-                File.WriteAllText(
-                    Certificate,
-                    File.ReadAllText(Certificate).Split("-----END CERTIFICATE-----\n")[0]
-                        + "-----END CERTIFICATE-----\n"
-                        + _node.Signers.Etcd.Active.CertificatePem
-                );
-                break;
-            case "kubeconfig-without-file":
-                File.Delete(_node.PkiFile("scheduler.crt"));
-                return (_node.Paths.SchedulerKubeconfig, null);
-            case "kubeconfig-no-base64":
-                File.WriteAllText(
-                    _node.Paths.AdminKubeconfig,
-                    File.ReadAllText(_node.Paths.AdminKubeconfig)
-                        .Replace("client-certificate-data: ", "client-certificate-data: ....", StringComparison.Ordinal)
-                );
-                return (_node.Paths.AdminKubeconfig, null);
-            default:
-                Assert.Fail(fault);
-                break;
-        }
-
-        return (Certificate, null);
-    }
+    private static void AssertDefect(string expected, PkiFileReport report) =>
+        Assert.Contains(report.Defects, defect => defect.Contains(expected, StringComparison.Ordinal));
 
     private PkiFileReport Inspect(string path, CaKeyPair? authority = null)
     {

@@ -13,10 +13,6 @@ public sealed class LeafIssuerTests : IDisposable
 {
     private readonly TestNode _node = new();
 
-    private string Certificate => _node.PkiFile("apiserver.crt");
-
-    private string Key => _node.PkiFile("apiserver.key");
-
     public void Dispose() => _node.Dispose();
 
     [Fact]
@@ -52,41 +48,50 @@ public sealed class LeafIssuerTests : IDisposable
         Assert.All(outcome.Leaves, leaf => Assert.InRange(others, leaf.Certificate!.NotBefore, leaf.Certificate.NotAfter));
     }
 
-    public static TheoryData<string, LeafDefect> Defects =>
-        new()
-        {
-            { "missing-key", LeafDefect.Missing },
-            { "missing-certificate", LeafDefect.Missing },
-            { "empty-certificate", LeafDefect.Unreadable },
-            { "empty-key", LeafDefect.Unreadable },
-            { "truncated-certificate", LeafDefect.Unreadable },
-            { "truncated-key", LeafDefect.Unreadable },
-            { "garbage", LeafDefect.Unreadable },
-            { "public-key-for-key", LeafDefect.Unreadable },
-            { "mismatched", LeafDefect.Mismatched },
-            { "world-readable-key", LeafDefect.KeyExposed },
-            { "group-readable-key", LeafDefect.KeyExposed },
-            { "wrong-authority", LeafDefect.WrongIssuer },
-            { "expired", LeafDefect.Expired },
-            { "not-yet-valid", LeafDefect.NotYetValid },
-            { "past-80-percent", LeafDefect.DueForRenewal },
-            { "renew-before", LeafDefect.DueForRenewal },
-            { "other-address", LeafDefect.WrongNames },
-            { "other-algorithm", LeafDefect.WrongKeyAlgorithm },
-            { "no-authority-in-chain", LeafDefect.IncompleteChain },
-            { "truncated-authority-in-chain", LeafDefect.IncompleteChain },
-        };
+    /// <summary>How each defect of the API server's pair is planted, and as what it is found.</summary>
+    private static readonly Dictionary<string, (Action<TestNode> Plant, LeafDefect Found)> Defects = new(StringComparer.Ordinal)
+    {
+        ["missing-key"] = (n => File.Delete(n.ServerKey), LeafDefect.Missing),
+        ["missing-certificate"] = (n => File.Delete(n.ServerCertificate), LeafDefect.Missing),
+        ["empty-certificate"] = (n => File.WriteAllText(n.ServerCertificate, ""), LeafDefect.Unreadable),
+        ["empty-key"] = (n => File.WriteAllText(n.ServerKey, ""), LeafDefect.Unreadable),
+        ["truncated-certificate"] = (n => TestNode.Edit(n.ServerCertificate, pem => pem[..200]), LeafDefect.Unreadable),
+        ["truncated-key"] = (n => TestNode.Edit(n.ServerKey, pem => pem[..100]), LeafDefect.Unreadable),
+        ["garbage"] = (n => File.WriteAllBytes(n.ServerCertificate, [0xff, 0xfe, 0, 1, 2]), LeafDefect.Unreadable),
+        ["public-key-for-key"] = (n => File.WriteAllText(n.ServerKey, NewKey().PublicKeyPem()), LeafDefect.Unreadable),
+        ["mismatched"] = (n => File.WriteAllText(n.ServerKey, NewKey().ToPem()), LeafDefect.Mismatched),
+        ["world-readable-key"] = (n => File.SetUnixFileMode(n.ServerKey, FileModes.Public), LeafDefect.KeyExposed),
+        ["group-readable-key"] = (n => File.SetUnixFileMode(n.ServerKey, FileModes.Secret | UnixFileMode.GroupRead), LeafDefect.KeyExposed),
+        ["wrong-authority"] = (n => n.Signers = SignerSet.Create(n.Settings, n.Time), LeafDefect.WrongIssuer),
+        ["expired"] = (n => n.Time.Advance(n.Settings.LeafValidity + TimeSpan.FromSeconds(1)), LeafDefect.Expired),
+        ["not-yet-valid"] = (IssueByAClockAhead, LeafDefect.NotYetValid),
+        ["past-80-percent"] = (n => n.Time.Advance(n.Settings.LeafValidity * 0.81), LeafDefect.DueForRenewal),
+        ["renew-before"] = (
+            n =>
+            {
+                n.Settings = n.Settings with { RenewBefore = n.Settings.LeafValidity * 0.4 };
+                n.Time.Advance(n.Settings.LeafValidity * 0.61);
+            },
+            LeafDefect.DueForRenewal
+        ),
+        ["other-address"] = (n => n.Identity = n.Identity with { Ip = "10.0.0.99" }, LeafDefect.WrongNames),
+        ["other-algorithm"] = (n => n.Settings = n.Settings with { KeyAlgorithm = KeyAlgorithm.EcdsaP384 }, LeafDefect.WrongKeyAlgorithm),
+        ["no-authority-in-chain"] = (n => TestNode.Edit(n.ServerCertificate, TestNode.FirstOf), LeafDefect.IncompleteChain),
+        ["truncated-authority-in-chain"] = (n => TestNode.Edit(n.ServerCertificate, pem => pem[..^60]), LeafDefect.IncompleteChain),
+    };
+
+    public static TheoryData<string> DefectNames => [.. Defects.Keys];
 
     [Theory]
-    [MemberData(nameof(Defects))]
-    public async Task EnsureAll_WithDefect_ReissuesAndSaysWhy(string defect, LeafDefect expected)
+    [MemberData(nameof(DefectNames))]
+    public async Task EnsureAll_WithDefect_ReissuesAndSaysWhy(string defect)
     {
         _node.Ensure();
-        Break(defect);
+        Defects[defect].Plant(_node);
 
         var found = Assert.Single(_node.Ensure().Leaves, leaf => leaf.Name == "apiserver");
 
-        Assert.Equal(expected, found.Found);
+        Assert.Equal(Defects[defect].Found, found.Found);
         Assert.Equal(LeafDefect.None, Assert.Single(_node.Ensure().Leaves, leaf => leaf.Name == "apiserver").Found);
         await VerifyByOpenSsl();
     }
@@ -138,7 +143,7 @@ public sealed class LeafIssuerTests : IDisposable
 
         Assert.Equal(["apiserver", "admin"], outcome.Leaves.Where(leaf => leaf.Changed).Select(leaf => leaf.Name));
         Assert.All(outcome.Leaves.Where(leaf => leaf.Changed), leaf => Assert.Equal(LeafDefect.Requested, leaf.Found));
-        Assert.NotEqual(before[Key], File.ReadAllText(Key));
+        Assert.NotEqual(before[_node.ServerKey], File.ReadAllText(_node.ServerKey));
         Assert.False(_node.Ensure().Changed);
     }
 
@@ -178,85 +183,14 @@ public sealed class LeafIssuerTests : IDisposable
         Assert.True(pair.HasPrivateKey);
     }
 
-    private void Break(string defect)
+    private static void IssueByAClockAhead(TestNode node)
     {
-        switch (defect)
-        {
-            case "missing-key":
-                File.Delete(Key);
-                break;
-            case "missing-certificate":
-                File.Delete(Certificate);
-                break;
-            case "empty-certificate":
-                File.WriteAllText(Certificate, "");
-                break;
-            case "empty-key":
-                File.WriteAllText(Key, "");
-                break;
-            case "truncated-certificate":
-                File.WriteAllText(Certificate, File.ReadAllText(Certificate)[..200]);
-                break;
-            case "truncated-key":
-                File.WriteAllText(Key, File.ReadAllText(Key)[..100]);
-                break;
-            case "garbage":
-                File.WriteAllBytes(Certificate, [0xff, 0xfe, 0, 1, 2]);
-                break;
-            case "public-key-for-key":
-                File.WriteAllText(Key, PrivateKey.Create(KeyAlgorithm.EcdsaP256).PublicKeyPem());
-                break;
-            case "mismatched":
-                File.WriteAllText(Key, PrivateKey.Create(KeyAlgorithm.EcdsaP256).ToPem());
-                break;
-            case "world-readable-key":
-                File.SetUnixFileMode(Key, FileModes.Public);
-                break;
-            case "group-readable-key":
-                File.SetUnixFileMode(Key, FileModes.Secret | UnixFileMode.GroupRead);
-                break;
-            case "wrong-authority":
-                _node.Signers = SignerSet.Create(_node.Settings, _node.Time);
-                break;
-            case "expired":
-                _node.Time.Advance(_node.Settings.LeafValidity + TimeSpan.FromSeconds(1));
-                break;
-            case "not-yet-valid":
-                IssueByAClockAhead();
-                break;
-            case "past-80-percent":
-                _node.Time.Advance(_node.Settings.LeafValidity * 0.81);
-                break;
-            case "renew-before":
-                _node.Settings = _node.Settings with { RenewBefore = _node.Settings.LeafValidity * 0.4 };
-                _node.Time.Advance(_node.Settings.LeafValidity * 0.61);
-                break;
-            case "other-address":
-                _node.Identity = _node.Identity with { Ip = "10.0.0.99" };
-                break;
-            case "other-algorithm":
-                _node.Settings = _node.Settings with { KeyAlgorithm = KeyAlgorithm.EcdsaP384 };
-                break;
-            case "no-authority-in-chain":
-                File.WriteAllText(Certificate, First(File.ReadAllText(Certificate)));
-                break;
-            case "truncated-authority-in-chain":
-                File.WriteAllText(Certificate, File.ReadAllText(Certificate)[..^60]);
-                break;
-            default:
-                Assert.Fail(defect);
-                break;
-        }
+        Directory.Delete(node.Paths.PkiDirectory, recursive: true);
+        var ahead = new FakeTimeProvider(node.Time.GetUtcNow() + TimeSpan.FromDays(30));
+        NodeCredentials.EnsureControlPlane(node.Signers, node.Settings, node.Identity, node.Paths, ahead);
     }
 
-    private void IssueByAClockAhead()
-    {
-        Directory.Delete(_node.Paths.PkiDirectory, recursive: true);
-        var ahead = new FakeTimeProvider(_node.Time.GetUtcNow() + TimeSpan.FromDays(30));
-        NodeCredentials.EnsureControlPlane(_node.Signers, _node.Settings, _node.Identity, _node.Paths, ahead);
-    }
-
-    private static string First(string chain) => chain[..(chain.IndexOf("-----END CERTIFICATE-----", StringComparison.Ordinal) + 26)];
+    private static PrivateKey NewKey() => PrivateKey.Create(KeyAlgorithm.EcdsaP256);
 
     private Dictionary<string, string> Snapshot() =>
         Directory
@@ -266,7 +200,15 @@ public sealed class LeafIssuerTests : IDisposable
     private async Task VerifyByOpenSsl()
     {
         var authority = _node.PkiFile("ca.crt");
-        await OpenSsl.VerifyAsync(_node.Time, "sslserver", "-verify_hostname", "kubernetes.default.svc", "-CAfile", authority, Certificate);
-        await OpenSsl.RunAsync("pkey", "-in", Key, "-noout");
+        await OpenSsl.VerifyAsync(
+            _node.Time,
+            "sslserver",
+            "-verify_hostname",
+            "kubernetes.default.svc",
+            "-CAfile",
+            authority,
+            _node.ServerCertificate
+        );
+        await OpenSsl.RunAsync("pkey", "-in", _node.ServerKey, "-noout");
     }
 }
