@@ -7,36 +7,27 @@ namespace Cpctl.Etcd.Tests.Consistency;
 public sealed class ContentComparisonTests
 {
     [Theory]
-    [InlineData("7 7 7", "")]
-    [InlineData("7 8 7", "cp2")]
-    [InlineData("7 8", "cp1 cp2")] // two members have no majority
-    [InlineData("7 8 9", "cp1 cp2 cp3")]
-    [InlineData("7", "")]
-    public void Of_Hashes_NamesWhoDiffersFromTheMajority(string hashes, string differing)
+    [InlineData("7 7 7", 3, "cp1 cp2 cp3", "")]
+    [InlineData("7 8 7", 3, "cp1 cp3", "cp2")]
+    [InlineData("7 8", 2, "", "cp1 cp2")] // two members have no majority
+    [InlineData("7 8 9", 3, "", "cp1 cp2 cp3")]
+    [InlineData("7", 1, "cp1", "")]
+    [InlineData("7 7 8", 5, "", "cp1 cp2 cp3")] // the members that are down may have either hash
+    [InlineData("7 7 8 7", 5, "cp1 cp2 cp4", "cp3")]
+    [InlineData("7 7", 3, "cp1 cp2", "")]
+    [InlineData("7 8", 3, "", "cp1 cp2")]
+    [InlineData("7", 3, "", "")]
+    public void Of_Hashes_NamesTheMajorityOfAllVotersAndWhoDiffers(string hashes, int voters, string majority, string differing)
     {
-        var comparison = Of(hashes, hashes.Split(' ').Length);
-        Assert.Equal((100, differing), (comparison.Revision, string.Join(' ', comparison.Differing)));
+        var comparison = Of(hashes, voters);
+
+        Assert.Equal((100, majority), (comparison.Revision, string.Join(' ', comparison.Majority)));
+        Assert.Equal(differing, string.Join(' ', comparison.Differing));
     }
 
     [Fact]
     public void Of_OneCompactedInBetween_SaysNothing() =>
         Assert.Null(MemberHashComparison.Of(100, [Hash("cp1", 7, 50), Hash("cp2", 8, 60)], 2));
-
-    [Theory]
-    [InlineData("7 7 8", 5, "cp1 cp2 cp3")] // the members that are down may have either hash
-    [InlineData("7 7 8 7", 5, "cp3")]
-    [InlineData("7 7", 3, "")]
-    public void Of_NotAllVotersAnswer_TheMajorityIsThatOfAllVoters(string hashes, int voters, string differing) =>
-        Assert.Equal(differing, string.Join(' ', Of(hashes, voters).Differing));
-
-    [Theory]
-    [InlineData("7 7 7", 3, "cp1 cp2 cp3")]
-    [InlineData("7 8 7", 3, "cp1 cp3")]
-    [InlineData("7 7", 3, "cp1 cp2")]
-    [InlineData("7 8", 3, "")]
-    [InlineData("7", 3, "")]
-    public void Of_Hashes_NamesTheMajority(string hashes, int voters, string majority) =>
-        Assert.Equal(majority, string.Join(' ', Of(hashes, voters).Majority));
 
     /// <summary>Of voters that are down nothing is known anew: a difference stays until its member is found in a majority.</summary>
     [Theory]

@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Text;
+using Cpctl.Etcd.Database;
 
 namespace Cpctl.Etcd.Tests.Database;
 
@@ -52,35 +53,47 @@ internal static class BoltImage
         BinaryPrimitives.WriteUInt64LittleEndian(meta[56..], hash);
     }
 
-    private static void Branch(Span<byte> page, ulong id, params (string Key, ulong Page)[] children)
+    /// <summary>Writes a leaf or a branch. The values of a branch are page numbers.</summary>
+    /// <param name="flags">Of every entry of a leaf; 1 marks a bucket.</param>
+    internal static void Page(Span<byte> page, ulong id, int kind, List<(byte[] Key, byte[] Value)> entries, int flags = 0)
     {
-        Header(page, id, 1, children.Length);
-        var at = 16 + (children.Length * 16);
-        for (var i = 0; i < children.Length; i++)
+        var isLeaf = kind == BoltPage.Leaf;
+        Header(page, id, (ushort)kind, entries.Count);
+        var at = 16 + (entries.Count * 16);
+        for (var i = 0; i < entries.Count; i++)
         {
             var element = 16 + (i * 16);
-            BinaryPrimitives.WriteInt32LittleEndian(page[element..], at - element);
-            BinaryPrimitives.WriteInt32LittleEndian(page[(element + 4)..], children[i].Key.Length);
-            BinaryPrimitives.WriteUInt64LittleEndian(page[(element + 8)..], children[i].Page);
-            at += Encoding.UTF8.GetBytes(children[i].Key, page[at..]);
+            var (key, value) = entries[i];
+            if (isLeaf)
+            {
+                BinaryPrimitives.WriteInt32LittleEndian(page[element..], flags);
+                BinaryPrimitives.WriteInt32LittleEndian(page[(element + 4)..], at - element);
+                BinaryPrimitives.WriteInt32LittleEndian(page[(element + 8)..], key.Length);
+                BinaryPrimitives.WriteInt32LittleEndian(page[(element + 12)..], value.Length);
+            }
+            else
+            {
+                BinaryPrimitives.WriteInt32LittleEndian(page[element..], at - element);
+                BinaryPrimitives.WriteInt32LittleEndian(page[(element + 4)..], key.Length);
+                value.CopyTo(page[(element + 8)..]);
+            }
+
+            byte[] data = isLeaf ? [.. key, .. value] : key;
+            data.CopyTo(page[at..]);
+            at += data.Length;
         }
     }
 
-    private static void Leaf(Span<byte> page, ulong id, params (string Key, byte[] Value)[] entries)
-    {
-        Header(page, id, 2, entries.Length);
-        var at = 16 + (entries.Length * 16);
-        for (var i = 0; i < entries.Length; i++)
-        {
-            var element = 16 + (i * 16);
-            BinaryPrimitives.WriteInt32LittleEndian(page[(element + 4)..], at - element);
-            BinaryPrimitives.WriteInt32LittleEndian(page[(element + 8)..], entries[i].Key.Length);
-            BinaryPrimitives.WriteInt32LittleEndian(page[(element + 12)..], entries[i].Value.Length);
-            at += Encoding.UTF8.GetBytes(entries[i].Key, page[at..]);
-            entries[i].Value.CopyTo(page[at..]);
-            at += entries[i].Value.Length;
-        }
-    }
+    private static void Branch(Span<byte> page, ulong id, params (string Key, ulong Page)[] children) =>
+        Page(
+            page,
+            id,
+            BoltPage.Branch,
+            [.. children.Select(child => (Encoding.UTF8.GetBytes(child.Key), BitConverter.GetBytes(child.Page)))]
+        );
+
+    private static void Leaf(Span<byte> page, ulong id, params (string Key, byte[] Value)[] entries) =>
+        Page(page, id, BoltPage.Leaf, [.. entries.Select(entry => (Encoding.UTF8.GetBytes(entry.Key), entry.Value))]);
 
     internal static void Header(Span<byte> page, ulong id, ushort kind, int count)
     {

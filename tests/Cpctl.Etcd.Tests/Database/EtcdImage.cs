@@ -129,36 +129,8 @@ internal sealed class EtcdImage
         var length = 16 + entries.Sum(entry => 16 + entry.Key.Length + (isLeaf ? entry.Value.Length : 0));
         var pages = (length + PageSize - 1) / PageSize;
         var bytes = new byte[pages * PageSize];
-        BoltImage.Header(bytes, id, (ushort)kind, entries.Count);
+        BoltImage.Page(bytes, id, kind, entries, flags: isRoot ? 1 : 0);
         BinaryPrimitives.WriteInt32LittleEndian(bytes.AsSpan(12), pages - 1);
-        var at = 16 + (entries.Count * 16);
-        for (var i = 0; i < entries.Count; i++)
-        {
-            var element = 16 + (i * 16);
-            var (key, value) = entries[i];
-            if (isLeaf)
-            {
-                BinaryPrimitives.WriteInt32LittleEndian(bytes.AsSpan(element), isRoot ? 1 : 0);
-                BinaryPrimitives.WriteInt32LittleEndian(bytes.AsSpan(element + 4), at - element);
-                BinaryPrimitives.WriteInt32LittleEndian(bytes.AsSpan(element + 8), key.Length);
-                BinaryPrimitives.WriteInt32LittleEndian(bytes.AsSpan(element + 12), value.Length);
-            }
-            else
-            {
-                BinaryPrimitives.WriteInt32LittleEndian(bytes.AsSpan(element), at - element);
-                BinaryPrimitives.WriteInt32LittleEndian(bytes.AsSpan(element + 4), key.Length);
-                value.CopyTo(bytes, element + 8);
-            }
-
-            key.CopyTo(bytes, at);
-            at += key.Length;
-            if (isLeaf)
-            {
-                value.CopyTo(bytes, at);
-                at += value.Length;
-            }
-        }
-
         _pages.AddRange(bytes.Chunk(PageSize));
         return id;
     }

@@ -49,18 +49,12 @@ public sealed class DataDirectoryValidatorTests : IDisposable
         Assert.Equal(LaunchExitCode.ForeignData, Sut.Check(_identity)!.Exit);
     }
 
-    public static TheoryData<string, string> Differences =>
-        new()
-        {
-            { "cluster", "its cluster is aa, expected cc" },
-            { "member", "its member id is bb, expected cc" },
-            { "epoch", "its epoch is 3, expected 4" },
-            { "token", "another cluster token" },
-            { "name", "its name is cp1, expected cc" },
-        };
-
     [Theory]
-    [MemberData(nameof(Differences))]
+    [InlineData("cluster", "its cluster is aa, expected cc")]
+    [InlineData("member", "its member id is bb, expected cc")]
+    [InlineData("epoch", "its epoch is 3, expected 4")]
+    [InlineData("token", "another cluster token")]
+    [InlineData("name", "its name is cp1, expected cc")]
     public void Check_OtherIdentity_ForeignWithTheDifference(string field, string message)
     {
         Sut.Stamp(_identity);
