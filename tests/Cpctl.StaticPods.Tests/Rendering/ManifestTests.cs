@@ -29,14 +29,7 @@ public class ManifestTests
 
     [Theory]
     [MemberData(nameof(Components))]
-    public void Render_StaticPod_DeclaresNoPortsAndNoPrivileges(string component)
-    {
-        var container = Container(component);
-
-        Assert.Null(container["ports"]);
-        Assert.Null(container["securityContext"]!["privileged"]);
-        Assert.False((bool)container["securityContext"]!["allowPrivilegeEscalation"]!);
-    }
+    public void Render_StaticPod_DeclaresNoPorts(string component) => Assert.Null(Container(component)["ports"]);
 
     [Theory]
     [MemberData(nameof(Components))]

@@ -22,20 +22,13 @@ public sealed class RevisionControllerTests : IDisposable
     public void Dispose() => _root.Delete(recursive: true);
 
     [Fact]
-    public async Task Reconcile_FirstTime_MakesRevision1()
+    public async Task Reconcile_SpecUnchanged_MakesRevision1AndNoOther()
     {
         await _cluster.ReconcileRevisionsAsync();
+        Assert.Equal([1], Numbers);
 
-        Assert.Equal(1, Assert.Single(_cluster.Revisions()).Number);
-    }
-
-    [Fact]
-    public async Task Reconcile_SpecUnchanged_MakesNone()
-    {
         await _cluster.ReconcileRevisionsAsync();
-        await _cluster.ReconcileRevisionsAsync();
-
-        Assert.Single(_cluster.Revisions());
+        Assert.Equal([1], Numbers);
     }
 
     [Fact]
@@ -144,35 +137,32 @@ public sealed class RevisionControllerTests : IDisposable
         Assert.Equal([2, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14], Numbers);
     }
 
-    [Fact]
-    public async Task Reconcile_NewestDeletedTogetherWithAnEdit_ItsNumberIsNotUsedAgain()
+    [Theory]
+    [InlineData("3h")]
+    [InlineData(null)] // back to the spec of revision 1
+    public async Task Reconcile_NewestDeletedTogetherWithAnEdit_MakesOneWithANewNumber(string? eventTtl)
     {
         await TwoOnNodesAsync();
         await _cluster.DeleteRevisionsAsync(2);
-        await _cluster.ReviseAsync(Changed("3h"));
+
+        await _cluster.ReviseAsync(eventTtl is null ? TestSpecs.Spec() : Changed(eventTtl));
 
         Assert.Equal([1, 3], Numbers);
     }
 
-    [Fact]
-    public async Task Reconcile_AllDeleted_NumberingGoesOn()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)] // only the nodes remember the number
+    public async Task Reconcile_AllDeleted_NumberingGoesOn(bool isStatusDeleted)
     {
         await TwoOnNodesAsync();
         await _cluster.DeleteRevisionsAsync(1, 2);
+        if (isStatusDeleted)
+            _cluster.EditControlPlane(cluster => cluster.Status = null);
+
         await _cluster.ReconcileRevisionsAsync();
 
-        Assert.Equal(3, Assert.Single(_cluster.Revisions()).Number);
-    }
-
-    [Fact]
-    public async Task Reconcile_AllDeletedAndTheStatusToo_NodesRememberTheNumber()
-    {
-        await TwoOnNodesAsync();
-        await _cluster.DeleteRevisionsAsync(1, 2);
-        _cluster.Kubernetes.Put(ResourceTypes.ControlPlanes, _cluster.ControlPlane with { Status = null });
-        await _cluster.ReconcileRevisionsAsync();
-
-        Assert.Equal(3, Assert.Single(_cluster.Revisions()).Number);
+        Assert.Equal([3], Numbers);
     }
 
     [Fact]
@@ -185,16 +175,6 @@ public sealed class RevisionControllerTests : IDisposable
         await _cluster.ReconcileRevisionsAsync();
 
         Assert.Equal([1, 2, 4], Numbers);
-    }
-
-    [Fact]
-    public async Task Reconcile_NewestDeletedAndTheSpecIsThatOfTheOneBefore_ANewOneIsMadeAllTheSame()
-    {
-        await TwoOnNodesAsync();
-        await _cluster.DeleteRevisionsAsync(2);
-        await _cluster.ReviseAsync(TestSpecs.Spec());
-
-        Assert.Equal([1, 3], Numbers);
     }
 
     [Fact]
