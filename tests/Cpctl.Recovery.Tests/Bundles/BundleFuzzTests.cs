@@ -1,5 +1,7 @@
 using System.Text;
+using System.Text.Json.Nodes;
 using Cpctl.Etcd.Tests.Database;
+using Cpctl.Fuzzing;
 using Cpctl.Recovery.Age;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Tests.Age;
@@ -34,14 +36,25 @@ public sealed class BundleFuzzTests : IDisposable
         await AgeAsync(Many);
     }
 
+    /// <summary>Damages fields anywhere in a document. At times every object also gets a field that no release knows.</summary>
+    private static Gen<string> Damaged(string json) =>
+        Gen.Select(Gen.Int, Gen.Frequency((4, Gen.Const("")), (1, Gen.Const("\"unknown\":[{}],"))))
+            .Select(
+                (seed, added) =>
+                    FieldDamage
+                        .Of(new Random(seed), JsonNode.Parse(json)!)
+                        .ToJsonString()
+                        .Replace("{\"", $"{{{added}\"", StringComparison.Ordinal)
+            );
+
     private async Task DocumentsAsync(long iterations)
     {
         var files = PlainTar.Files(await _sample.BuildAsync());
         var manifest = Encoding.UTF8.GetString(files[BundleLayout.Manifest]);
         var signers = Encoding.UTF8.GetString(files[BundleLayout.Signers]);
         var documents = Gen.OneOf(
-            JsonDamage.Of(manifest).Select(text => (BundleLayout.Manifest, text)),
-            JsonDamage.Of(signers).Select(text => (BundleLayout.Signers, text))
+            Damaged(manifest).Select(text => (BundleLayout.Manifest, text)),
+            Damaged(signers).Select(text => (BundleLayout.Signers, text))
         );
         await documents
             .Seeded()

@@ -5,6 +5,8 @@ namespace Cpctl.Recovery.Tests.Bundles;
 /// <summary>Reads and writes tar archives in memory, without the product's code.</summary>
 internal static class PlainTar
 {
+    private static readonly DateTimeOffset Modified = new(2026, 1, 2, 3, 4, 5, TimeSpan.Zero);
+
     public static OrderedDictionary<string, byte[]> Files(byte[] archive)
     {
         using var tar = new TarReader(new MemoryStream(archive));
@@ -25,7 +27,10 @@ internal static class PlainTar
         using (var tar = new TarWriter(output, TarEntryFormat.Pax, leaveOpen: true))
         {
             foreach (var (name, content) in files)
-                tar.WriteEntry(new PaxTarEntry(TarEntryType.RegularFile, name) { DataStream = new MemoryStream(content) });
+            {
+                var data = new MemoryStream(content);
+                tar.WriteEntry(new PaxTarEntry(TarEntryType.RegularFile, name) { DataStream = data, ModificationTime = Modified });
+            }
         }
 
         return output.ToArray();

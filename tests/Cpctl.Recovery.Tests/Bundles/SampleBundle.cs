@@ -1,4 +1,3 @@
-using System.Formats.Tar;
 using System.Text.Json;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Bundles;
@@ -43,26 +42,9 @@ internal sealed class SampleBundle : IDisposable
             Snapshot = new BundleSnapshotMetadata("cp1", "3.5.30", 8, "f9d0a17d", 13, ["cp1"]),
             Files = await Task.WhenAll(parts.Select(part => part.DescribeAsync(Cancellation))),
         };
-        using var output = new MemoryStream();
         var json = JsonSerializer.SerializeToUtf8Bytes(change is null ? manifest : change(manifest), BundleJson.Default.BundleManifest);
-        await File.WriteAllBytesAsync(
-            At("manifest"),
-            unsigned ? json : SignedJson.Sign(json, BundleManifest.SignedAs, by ?? signers),
-            Cancellation
-        );
-        await using (var tar = new TarWriter(output, TarEntryFormat.Pax, leaveOpen: true))
-        {
-            foreach (var part in parts.Prepend(new(BundleLayout.Manifest, At("manifest"))))
-            {
-                await using var content = File.OpenRead(part.Source);
-                await tar.WriteEntryAsync(
-                    new PaxTarEntry(TarEntryType.RegularFile, part.Path) { DataStream = content, ModificationTime = manifest.CreatedAt },
-                    Cancellation
-                );
-            }
-        }
-
-        return output.ToArray();
+        var signed = unsigned ? json : SignedJson.Sign(json, BundleManifest.SignedAs, by ?? signers);
+        return PlainTar.Of([(BundleLayout.Manifest, signed), .. parts.Select(part => (part.Path, File.ReadAllBytes(part.Source)))]);
     }
 
     public void Dispose() => _directory.Delete(recursive: true);

@@ -1,7 +1,7 @@
-using System.Text;
 using Cpctl.Pki.Signers;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Destinations;
+using Cpctl.Recovery.Tests.Destinations.S3;
 
 namespace Cpctl.Recovery.Tests.Destinations;
 
@@ -33,11 +33,12 @@ public sealed class BundleStoreTests : IDisposable
     [Fact]
     public async Task Add_ArrivesDifferent_IsRefusedAndGone()
     {
-        var store = new BundleStore(new FlippingDestination(new DirectoryDestination(There)));
+        var bucket = new VersionedBucket { CorruptsUploads = true };
+        using var store = new BundleStore(bucket.Open());
 
         var refused = await Assert.ThrowsAsync<IOException>(() => AddAsync(store));
         Assert.Contains("differs from what was written", refused.Message, StringComparison.Ordinal);
-        Assert.Empty(Directory.EnumerateFiles(There));
+        Assert.Empty(bucket.Versions);
     }
 
     [Fact]
@@ -122,32 +123,5 @@ public sealed class BundleStoreTests : IDisposable
         await File.WriteAllTextAsync(file, "a bundle", Cancellation);
         var manifest = StoredBundles.Manifest(Signers.ClusterId, hour: 7);
         return await store.AddAsync(file, Name, manifest, encrypted: true, Signers, TimeProvider.System, Cancellation);
-    }
-
-    /// <summary>A backup destination that corrupts the bytes that it stores.</summary>
-    private sealed class FlippingDestination(IBackupDestination inner) : IBackupDestination
-    {
-        public string Location => inner.Location;
-
-        public Task<IReadOnlyList<StoredFile>> ListAsync(CancellationToken cancellationToken) => inner.ListAsync(cancellationToken);
-
-        public Task<IReadOnlyList<string>> ListFoldersAsync(CancellationToken cancellationToken) =>
-            inner.ListFoldersAsync(cancellationToken);
-
-        public IBackupDestination Folder(string name) => inner.Folder(name);
-
-        public Task<bool> HasAsync(string name, CancellationToken cancellationToken) => inner.HasAsync(name, cancellationToken);
-
-        public Task<byte[]> ReadAsync(string name, CancellationToken cancellationToken) => inner.ReadAsync(name, cancellationToken);
-
-        public Task<Stream> OpenAsync(string name, CancellationToken cancellationToken) => inner.OpenAsync(name, cancellationToken);
-
-        public Task StoreAsync(string name, Stream content, CancellationToken cancellationToken) =>
-            inner.StoreAsync(name, new MemoryStream(Encoding.UTF8.GetBytes("a bundlf")), cancellationToken);
-
-        public Task<FileDeletionResult> DeleteAsync(string name, CancellationToken cancellationToken) =>
-            inner.DeleteAsync(name, cancellationToken);
-
-        public void Dispose() => inner.Dispose();
     }
 }

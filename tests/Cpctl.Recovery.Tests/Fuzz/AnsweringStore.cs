@@ -9,12 +9,13 @@ internal sealed class AnsweringStore : HttpMessageHandler
     /// <summary>The number of requests for one listing after which the client counts as looping for ever.</summary>
     private const int MostRequests = 50;
 
-    private int _requests;
+    /// <summary>The addresses that were requested since the answer was set.</summary>
+    public List<string> Asked { get; private set; } = [];
 
     public byte[] Answer
     {
         get;
-        set => (field, _requests) = (value, 0);
+        set => (field, Asked) = (value, []);
     } = [];
 
     public HttpStatusCode Status { get; set; } = HttpStatusCode.OK;
@@ -30,7 +31,8 @@ internal sealed class AnsweringStore : HttpMessageHandler
 
     protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
     {
-        Assert.True(++_requests < MostRequests, "asks without end");
+        Asked.Add(request.RequestUri!.AbsoluteUri);
+        Assert.True(Asked.Count < MostRequests, "asks without end");
         var response = new HttpResponseMessage(Status) { Content = new ByteArrayContent(Answer), RequestMessage = request };
         response.Content.Headers.ContentType = new("application/xml");
         return Task.FromResult(response);

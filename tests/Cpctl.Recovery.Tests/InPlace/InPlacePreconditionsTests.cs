@@ -1,6 +1,5 @@
 using Cpctl.Api.Contract;
 using Cpctl.Pki.Signers;
-using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.InPlace;
 
 namespace Cpctl.Recovery.Tests.InPlace;
@@ -124,15 +123,7 @@ public sealed class InPlacePreconditionsTests
             Version = "v1.20.2",
             IsVoter = true,
             Others = ["cp2", "cp3"],
-            Manifest = new BundleManifest
-            {
-                FormatVersion = 1,
-                CreatedAt = DateTimeOffset.UnixEpoch,
-                CpctlVersion = "0.1.0",
-                Files = [],
-                Cluster = new BundleClusterIdentity(Signers.ClusterId, "10.0.0.1:6443", "0a", "cp1", 3),
-                Snapshot = new BundleSnapshotMetadata("cp1", "3.5.30", 100, "ab", 13, ["cp1"]),
-            },
+            Manifest = StoredBundles.Manifest(Signers.ClusterId, hour: 0),
             BackupSigners = Signers,
             BackupVersion = "v1.20.2",
             Content = new InPlaceBackupContent([], 0, null),

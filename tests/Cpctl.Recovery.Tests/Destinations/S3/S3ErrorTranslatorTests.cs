@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text;
 using Cpctl.Recovery.Destinations.S3;
+using Cpctl.Recovery.Tests.Fuzz;
 
 namespace Cpctl.Recovery.Tests.Destinations.S3;
 
@@ -43,7 +44,7 @@ public sealed class S3ErrorTranslatorTests
     [InlineData(false, "http://backups.store.example/?")]
     public async Task Request_Style_PutsTheBucketIntoPathOrHost(bool pathStyle, string address)
     {
-        var handler = new AnsweringHandler(403, "");
+        var handler = new AnsweringStore { Status = HttpStatusCode.Forbidden };
         using var destination = S3Places.AnsweredBy(handler, pathStyle);
         await Assert.ThrowsAsync<S3Exception>(() => destination.ListAsync(Cancellation));
 
@@ -53,24 +54,8 @@ public sealed class S3ErrorTranslatorTests
 
     private static async Task<S3Exception> RefusedAsync(int status, string body)
     {
-        using var destination = S3Places.AnsweredBy(new AnsweringHandler(status, body));
+        var store = new AnsweringStore { Status = (HttpStatusCode)status, Answer = Encoding.UTF8.GetBytes(body) };
+        using var destination = S3Places.AnsweredBy(store);
         return await Assert.ThrowsAsync<S3Exception>(() => destination.ListAsync(Cancellation));
-    }
-
-    private sealed class AnsweringHandler(int status, string body) : HttpMessageHandler
-    {
-        public List<string> Asked { get; } = [];
-
-        protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
-        {
-            Asked.Add(request.RequestUri!.AbsoluteUri);
-            return Task.FromResult(
-                new HttpResponseMessage((HttpStatusCode)status)
-                {
-                    Content = new StringContent(body, Encoding.UTF8, "application/xml"),
-                    RequestMessage = request,
-                }
-            );
-        }
     }
 }

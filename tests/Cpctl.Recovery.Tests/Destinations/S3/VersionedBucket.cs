@@ -21,6 +21,9 @@ internal sealed class VersionedBucket : HttpMessageHandler
     /// <summary>The permission that the credentials lack.</summary>
     public string? Denied { get; init; }
 
+    /// <summary>Whether an object that is uploaded in one request is stored with its last byte changed.</summary>
+    public bool CorruptsUploads { get; init; }
+
     public string ETag { get; init; } = "0123456789abcdef0123456789abcdef";
 
     public S3Destination Open() => S3Places.AnsweredBy(this);
@@ -39,7 +42,7 @@ internal sealed class VersionedBucket : HttpMessageHandler
             ("GET", _) => new HttpResponseMessage { Content = new ByteArrayContent(Versions.Last(one => one.Key == key).Content!) },
             ("PUT", _) when !HasMd5(request, body) => Error(HttpStatusCode.BadRequest, "InvalidRequest", "Content-MD5 is required"),
             ("PUT", _) when query["partNumber"] is not null => AddPart(body),
-            ("PUT", _) => Add(key, body),
+            ("PUT", _) => Add(key, CorruptsUploads ? [.. body[..^1], (byte)~body[^1]] : body),
             ("POST", "uploads") => Xml("<InitiateMultipartUploadResult><UploadId>1</UploadId></InitiateMultipartUploadResult>"),
             ("POST", _) => Add(key, [.. _parts]),
             _ when query["uploadId"] is not null => Xml(""),
