@@ -53,4 +53,26 @@ internal static class SampleCluster
             Metadata = new ObjectMeta { Name = name },
             Status = status,
         };
+
+    /// <summary>A backup that has begun, and is verified unless it failed or still runs.</summary>
+    /// <param name="scheduled">When the schedule created it; null for one that was requested.</param>
+    public static EtcdBackup Attempt(
+        string name,
+        string phase,
+        DateTimeOffset started,
+        string? node = null,
+        DateTimeOffset? scheduled = null
+    ) =>
+        new()
+        {
+            Metadata = new ObjectMeta { Name = name, CreationTimestamp = scheduled },
+            Spec = new EtcdBackupSpec { ScheduledFor = scheduled },
+            Status = new EtcdBackupStatus
+            {
+                Phase = phase,
+                Node = node,
+                Verified = phase is not (BackupPhases.Failed or BackupPhases.Running),
+                StartedAt = started,
+            },
+        };
 }

@@ -66,19 +66,12 @@ public sealed class BackupClockTests
             now
         );
 
-    private static EtcdBackup Made(string name, DateTimeOffset started, DateTimeOffset created, string phase = BackupPhases.Succeeded) =>
-        new()
-        {
-            Metadata = new ObjectMeta { Name = name, CreationTimestamp = created },
-            Spec = new EtcdBackupSpec { ScheduledFor = created },
-            Status = new EtcdBackupStatus
-            {
-                Phase = phase,
-                Verified = phase != BackupPhases.Failed,
-                StartedAt = started,
-                CompletedAt = started,
-            },
-        };
+    private static EtcdBackup Made(string name, DateTimeOffset started, DateTimeOffset created, string phase = BackupPhases.Succeeded)
+    {
+        var backup = SampleCluster.Attempt(name, phase, started, scheduled: created);
+        backup.Status!.CompletedAt = started;
+        return backup;
+    }
 
     /// <summary>
     /// Four days of an hourly schedule; who leads changes now and then, and with it the clock that decides. For some hours no attempt

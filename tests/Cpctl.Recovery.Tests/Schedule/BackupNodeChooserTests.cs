@@ -8,24 +8,22 @@ public sealed class BackupNodeChooserTests
 {
     private static readonly DateTimeOffset Now = DateTimeOffset.UnixEpoch.AddDays(20000);
 
-    [Fact]
-    public void Choose_Whole_IsAFollowerAndTakesTurns()
+    /// <param name="made">The nodes that made a backup, oldest first.</param>
+    /// <param name="phase">How each of these backups ended.</param>
+    [Theory]
+    [InlineData("", BackupPhases.Succeeded, "cp2")] // the followers take turns
+    [InlineData("cp2", BackupPhases.Succeeded, "cp3")]
+    [InlineData("cp2 cp3", BackupPhases.Succeeded, "cp2")]
+    [InlineData("cp2", BackupPhases.Failed, "cp3")] // the other follower is asked, and then the leader
+    [InlineData("cp2 cp3", BackupPhases.Failed, "cp1")]
+    [InlineData("cp2 cp3 cp1", BackupPhases.Failed, "cp2")] // all have failed: it begins anew
+    public void Choose_AfterEarlierBackups_IsTheNextInTurn(string made, string phase, string expected)
     {
-        Assert.Equal("cp2", Choose([]));
-        Assert.Equal("cp3", Choose([Made("a", "cp2", 1)]));
-        Assert.Equal("cp2", Choose([Made("a", "cp2", 1), Made("b", "cp3", 2)]));
-    }
+        var backups = made.Split(' ', StringSplitOptions.RemoveEmptyEntries)
+            .Select((node, index) => SampleCluster.Attempt($"b{index}", phase, Now.AddMinutes(index - 59), node));
 
-    [Fact]
-    public void Choose_OneHasFailed_TheOtherIsAskedAndThenTheLeader()
-    {
-        Assert.Equal("cp3", Choose([Failed("a", "cp2", 1)]));
-        Assert.Equal("cp1", Choose([Failed("a", "cp2", 1), Failed("b", "cp3", 2)]));
+        Assert.Equal(expected, Choose([.. backups]));
     }
-
-    [Fact]
-    public void Choose_AllHaveFailed_BeginsAnew() =>
-        Assert.Equal("cp2", Choose([Failed("a", "cp2", 1), Failed("b", "cp3", 2), Failed("c", "cp1", 3)]));
 
     [Fact]
     public void Choose_SilentAgentOrUnhealthyMember_IsNotAsked()
@@ -54,20 +52,5 @@ public sealed class BackupNodeChooserTests
             Metadata = new ObjectMeta { Name = name },
             Spec = new ControlPlaneNodeSpec { Role = NodeRoles.ControlPlane },
             Status = new ControlPlaneNodeStatus { LastHeartbeat = silent ? Now.AddMinutes(-5) : Now.AddSeconds(-5) },
-        };
-
-    private static EtcdBackup Failed(string name, string node, int minute) => Made(name, node, minute, BackupPhases.Failed);
-
-    private static EtcdBackup Made(string name, string node, int minute, string phase = BackupPhases.Succeeded) =>
-        new()
-        {
-            Metadata = new ObjectMeta { Name = name },
-            Status = new EtcdBackupStatus
-            {
-                Phase = phase,
-                Node = node,
-                Verified = phase == BackupPhases.Succeeded,
-                StartedAt = Now.AddHours(-1).AddMinutes(minute),
-            },
         };
 }

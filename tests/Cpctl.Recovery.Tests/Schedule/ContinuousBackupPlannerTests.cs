@@ -81,20 +81,7 @@ public sealed class ContinuousBackupPlannerTests
         cluster.Status!.ContinuousBackup = new() { Node = reporter, Destinations = [new() { NeedsBundle = "why" }] };
         var backups = phasesNewestFirst
             .Split(' ', StringSplitOptions.RemoveEmptyEntries)
-            .Select(
-                (phase, index) =>
-                    new EtcdBackup
-                    {
-                        Metadata = new() { Name = $"{index}" },
-                        Status = new()
-                        {
-                            Phase = phase,
-                            Node = "cp1",
-                            Verified = phase == "Succeeded",
-                            StartedAt = Now.AddSeconds(-10 * (index + 1)),
-                        },
-                    }
-            );
+            .Select((phase, index) => SampleCluster.Attempt($"{index}", phase, Now.AddSeconds(-10 * (index + 1)), "cp1"));
 
         Assert.Equal(
             dueInSeconds,

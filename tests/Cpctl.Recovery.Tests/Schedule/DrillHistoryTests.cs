@@ -108,16 +108,5 @@ public sealed class DrillHistoryTests
         return backup;
     }
 
-    private static EtcdBackup Backup(string name, string phase) =>
-        new()
-        {
-            Metadata = new ObjectMeta { Name = name, CreationTimestamp = Now },
-            Spec = new EtcdBackupSpec { ScheduledFor = Now },
-            Status = new EtcdBackupStatus
-            {
-                Phase = phase,
-                Verified = phase != BackupPhases.Failed,
-                StartedAt = Now,
-            },
-        };
+    private static EtcdBackup Backup(string name, string phase) => SampleCluster.Attempt(name, phase, Now, scheduled: Now);
 }

@@ -46,16 +46,11 @@ public sealed class UpgradeBackupPlannerTests
     {
         var history = backups.Select(
             (kind, age) =>
-                new EtcdBackup
-                {
-                    Metadata = new() { Name = $"{(kind is 'a' or 'A' ? "after-upgrade-2" : "scheduled")}-{age}" },
-                    Status = new()
-                    {
-                        Phase = char.IsUpper(kind) ? BackupPhases.Succeeded : BackupPhases.Failed,
-                        Verified = char.IsUpper(kind),
-                        StartedAt = Now.AddMinutes(-age),
-                    },
-                }
+                SampleCluster.Attempt(
+                    $"{(kind is 'a' or 'A' ? "after-upgrade-2" : "scheduled")}-{age}",
+                    char.IsUpper(kind) ? BackupPhases.Succeeded : BackupPhases.Failed,
+                    Now.AddMinutes(-age)
+                )
         );
 
         var timing = Plan("ab", "22").TimingAfter("after-upgrade-2", new(history, Now), Now.AddMinutes(minutes));
