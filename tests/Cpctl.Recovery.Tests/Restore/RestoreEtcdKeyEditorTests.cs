@@ -97,36 +97,21 @@ public sealed class RestoreEtcdKeyEditorTests
         Assert.Equal(expected, restored.Spec.VirtualIP?.Address);
     }
 
-    [Fact]
-    public void Edit_Worker_HasNotTriedThisClustersEndpoint()
-    {
-        var edited = Edit(WorkerKey, """{"status":{"phase":"Ready","endpoints":[{"endpoint":"lb:6443"}]}}""");
-
-        Assert.Equal("""{"status":{"phase":"Ready"}}""", edited?.ToJsonString());
-    }
-
-    [Fact]
-    public void Edit_Worker_StaysWithoutWhatItWasAskedToDo()
-    {
-        var edited = Edit(
-            WorkerKey,
-            """
-            {"metadata":{"name":"w1"},"spec":{"targetRevision":7,"role":"worker","ip":"10.0.0.5","leave":true,"replacedBy":"w2","restart":{"id":"a"},"reboot":{"id":"c"},"drain":{"state":"Done"},"renewCertificates":{"id":"b"},"retry":2,"poolMachine":{"id":"m"},"workerSettings":"{}"}}
-            """
-        );
-
-        Assert.True(
-            JsonNode.DeepEquals(
-                JsonNode.Parse(
-                    """
-                    {"metadata":{"name":"w1","annotations":{"cpctl.dev/restored":"true"}},"spec":{"targetRevision":7,"role":"worker","ip":"10.0.0.5"}}
-                    """
-                ),
-                edited
-            ),
-            edited?.ToJsonString()
-        );
-    }
+    /// <summary>A worker has not tried this cluster's endpoint, and loses what it was asked to do. An evicted one stays evicted.</summary>
+    [Theory]
+    [InlineData("""{"status":{"phase":"Ready","endpoints":[{"endpoint":"lb:6443"}]}}""", """{"status":{"phase":"Ready"}}""")]
+    [InlineData(
+        """
+            {"metadata":{"name":"w1"},"spec":{"targetRevision":7,"role":"worker","ip":"10.0.0.5","leave":true,"replacedBy":"w2",
+             "restart":{"id":"a"},"reboot":{"id":"c"},"drain":{"state":"Done"},"renewCertificates":{"id":"b"},"retry":2,
+             "poolMachine":{"id":"m"},"workerSettings":"{}"}}
+            """,
+        """{"metadata":{"name":"w1","annotations":{"cpctl.dev/restored":"true"}},"spec":"""
+            + """{"targetRevision":7,"role":"worker","ip":"10.0.0.5"}}"""
+    )]
+    [InlineData("""{"spec":{"leave":true,"evict":true,"retry":1}}""", """{"spec":{"leave":true,"evict":true}}""")]
+    public void Edit_Worker_StaysWithoutWhatBelongedToTheOldCluster(string stored, string expected) =>
+        Assert.Equal(expected, Edit(WorkerKey, stored)?.ToJsonString());
 
     [Theory]
     [InlineData("ejecting rollout-paused backup-paused", "backup-paused")]
@@ -140,13 +125,6 @@ public sealed class RestoreEtcdKeyEditorTests
 
         Assert.Equal(kept, string.Join(' ', edited!["metadata"]!["annotations"]!.AsObject().Select(one => one.Key["cpctl.dev/".Length..])));
     }
-
-    [Fact]
-    public void Edit_WorkerThatIsBeingEvicted_StaysEvicted() =>
-        Assert.Equal(
-            """{"spec":{"leave":true,"evict":true}}""",
-            Edit(WorkerKey, """{"spec":{"leave":true,"evict":true,"retry":1}}""")!.ToJsonString()
-        );
 
     [Theory]
     [InlineData("w1", "10.0.0.9", true)]

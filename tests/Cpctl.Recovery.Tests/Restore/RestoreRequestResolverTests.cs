@@ -162,20 +162,6 @@ public sealed class RestoreRequestResolverTests : IDisposable
         Assert.Equal(ExitCode.Refused, (await Assert.ThrowsAsync<CpctlException>(() => ResolveAsync(old: old))).Code);
     }
 
-    /// <summary>The machine is 10.0.0.1/24.</summary>
-    [Theory]
-    [InlineData("10.0.0.10", "10.0.0.10:6443")]
-    [InlineData("10.9.9.10", "10.0.0.1:6443")]
-    public async Task Resolve_VirtualAddress_StaysWhereTheMachineCanHaveIt(string address, string endpoint)
-    {
-        _virtualAddress = address;
-
-        var spec = (await ResolveAsync()).Record.ControlPlane.Spec;
-
-        Assert.Equal(endpoint, spec.ControlPlaneEndpoint);
-        Assert.Equal(endpoint.StartsWith(address, StringComparison.Ordinal), spec.VirtualIP is not null);
-    }
-
     [Fact]
     public async Task Resolve_BundleOfTheFirstRelease_GetsThisProgramsImageAndNeverItsOwn()
     {
@@ -188,14 +174,17 @@ public sealed class RestoreRequestResolverTests : IDisposable
         Assert.Equal($"local/cpctl:{BuildInfo.Version}-today", (await ResolveAsync()).Record.ControlPlane.Spec.Images.Cpctl);
     }
 
+    /// <summary>The machine is 10.0.0.1/24. Without a patch, a virtual address stays only where the machine can have it.</summary>
     [Theory]
+    [InlineData("10.0.0.10", null, "10.0.0.10:6443", "10.0.0.10")]
+    [InlineData("10.9.9.10", null, "10.0.0.1:6443", null)]
     [InlineData(null, "controlPlaneEndpoint: 'api.example.org:443'", "api.example.org:443", null)]
     [InlineData(null, "virtualIP: {address: 10.0.0.20}", "10.0.0.20:6443", "10.0.0.20")]
     [InlineData("10.9.9.10", "virtualIP: {address: 10.0.0.20}", "10.0.0.20:6443", "10.0.0.20")]
     [InlineData("10.9.9.10", "controlPlaneEndpoint: 'lb:6443'", "lb:6443", null)]
     [InlineData("10.0.0.10", "virtualIP: null", "10.0.0.1:6443", null)]
     [InlineData("10.0.0.10", "controlPlaneEndpoint: null", "10.0.0.10:6443", "10.0.0.10")]
-    public async Task Resolve_PatchOfAddresses_DecidesTheEndpoint(string? before, string patch, string endpoint, string? address)
+    public async Task Resolve_VirtualAddressAndPatch_DecideTheEndpoint(string? before, string? patch, string endpoint, string? address)
     {
         _virtualAddress = before;
 

@@ -93,13 +93,9 @@ public sealed class ExternalClusterRestoreResolverTests : IDisposable
         Assert.Equal(["cp1", "w1"], facts.RestoredOn("w1").ControlPlaneNodes.Select(node => node.Name));
     }
 
-    private Task<BootstrapRequestResolver.BootstrapInput> ResolveAsync(
-        string snapshot = Snapshot,
-        string? name = null,
-        ControlPlane? config = null
-    ) =>
+    private Task<BootstrapRequestResolver.BootstrapInput> ResolveAsync(string snapshot = Snapshot, ControlPlane? config = null) =>
         new ExternalClusterRestoreResolver(_host, new FakeCri(), _node.Paths).ResolveAsync(
-            new RestoreArguments("file", [], name, null, Yes: true, DryRun: false),
+            new RestoreArguments("file", [], null, null, Yes: true, DryRun: false),
             snapshot,
             config ?? Config,
             TestContext.Current.CancellationToken

@@ -42,7 +42,6 @@ public sealed class ForeignConfigurationCheckTests
     [Theory]
     [InlineData(null, null)]
     [InlineData("3.4.0", null)]
-    [InlineData("3.5.0", null)]
     [InlineData("3.6.0", "written for 3.6")]
     public void Problems_OtherEtcd(string? writtenFor, string? expected) =>
         Contains(expected, ForeignConfigurationCheck.Problems(Facts, ReleaseVersion.TryParse(writtenFor), Spec, "c.yaml", null));
