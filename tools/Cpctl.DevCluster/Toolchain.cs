@@ -94,7 +94,7 @@ public sealed record Toolchain(
 
     /// <summary>Fetches or builds whatever is missing. It takes seconds when everything is cached.</summary>
     /// <param name="version">Kubernetes version; null for the default or what KUBE_BIN_DIR holds.</param>
-    /// <param name="withCpctl">False leaves the product out (the baseline of benchmarks).</param>
+    /// <param name="withCpctl">False leaves the product out.</param>
     public static async Task<Toolchain> PrepareAsync(
         string? version,
         Progress progress,

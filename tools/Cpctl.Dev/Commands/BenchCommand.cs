@@ -1,9 +1,6 @@
 using System.CommandLine;
-using Cpctl.Dev.Benchmarks.Backups;
 using Cpctl.Dev.Benchmarks.Endpoints;
-using Cpctl.Dev.Benchmarks.Installs;
 using Cpctl.Dev.Benchmarks.Reconciles;
-using Cpctl.Dev.Benchmarks.Restores;
 using Cpctl.Dev.Benchmarks.Rollouts;
 using Cpctl.Dev.Benchmarks.Suite;
 using Cpctl.DevCluster;
@@ -14,17 +11,7 @@ namespace Cpctl.Dev.Commands;
 internal static class BenchCommand
 {
     public static Command Create() =>
-        new("bench", "Measure.")
-        {
-            CreateAll(),
-            CreateBootstrap(),
-            CreateRollout(),
-            CreateEndpoint(),
-            CreateReconcile(),
-            CreateReplace(),
-            CreateBackup(),
-            CreateRestore(),
-        };
+        new("bench", "Measure.") { CreateAll(), CreateRollout(), CreateEndpoint(), CreateReconcile(), CreateReplace() };
 
     private static Command CreateAll()
     {
@@ -35,9 +22,13 @@ internal static class BenchCommand
             "Groups to measure; install and rollout stand for all groups that begin so.",
             "GROUP"
         );
-        var rounds = AddRounds(command);
-        var sizes = AddSizes(command);
-        sizes.Description = "Sizes of etcd's data in MB: a small one, a large one, and optionally a third that is only restored.";
+        var rounds = command.AddOption<int>("--rounds", "How often everything is measured.").WithDefault(3);
+        var sizes = command
+            .AddOption<int[]>(
+                "--sizes",
+                "Sizes of etcd's data in MB: a small one, a large one, and optionally a third that is only restored."
+            )
+            .WithDefault([100, 1000]);
         var writes = AddWrites(command);
         var requests = AddRequests(command);
         var compare = command.AddOption<FileInfo?>("--compare", "The results.json of an earlier run: shows what got slower.");
@@ -58,27 +49,6 @@ internal static class BenchCommand
                 {
                     Against = parsed.GetValue(against),
                 }.RunAsync(cancellationToken)
-        );
-        return command;
-    }
-
-    private static Command CreateBootstrap()
-    {
-        var command = new Command(
-            "bootstrap",
-            "First install: cpctl beside kubeadm, with the same binaries in the same kind of containers."
-        );
-        var version = AddVersion(command);
-        var nodes = command.AddOption<int[]>("--nodes", "Sizes of clusters to measure.").WithDefault([1, 3]);
-        var without = command.AddOption<bool>("--baseline-only", "Measure only kubeadm.");
-        command.SetAction(
-            (parsed, cancellationToken) =>
-                new BootstrapBenchmark(
-                    parsed.GetValue(version),
-                    parsed.GetValue(nodes)!,
-                    parsed.GetValue(without),
-                    new Progress(Console.Out)
-                ).RunAsync(cancellationToken)
         );
         return command;
     }
@@ -161,58 +131,11 @@ internal static class BenchCommand
         return command;
     }
 
-    private static Command CreateBackup()
-    {
-        var command = new Command("backup", "Backups beside etcd's own tools, in turns: time, memory, and what writing clients notice.");
-        var version = AddVersion(command);
-        var sizes = AddSizes(command);
-        var rounds = AddRounds(command);
-        var writes = command.AddOption<int>("--writes", "Writes per second through etcd meanwhile.").WithDefault(100);
-        command.SetAction(
-            (parsed, cancellationToken) =>
-                new BackupBenchmark(
-                    parsed.GetValue(version),
-                    parsed.GetValue(sizes)!,
-                    parsed.GetValue(rounds),
-                    parsed.GetValue(writes),
-                    new Progress(Console.Out)
-                ).RunAsync(cancellationToken)
-        );
-        return command;
-    }
-
-    private static Command CreateRestore()
-    {
-        var command = new Command(
-            "restore",
-            "A lost cluster restored on a bare node: time until its API answers, by phases, and etcd's data beside etcd's own tool."
-        );
-        var version = AddVersion(command);
-        var sizes = AddSizes(command);
-        var rounds = AddRounds(command);
-        command.SetAction(
-            (parsed, cancellationToken) =>
-                new RestoreBenchmark(
-                    parsed.GetValue(version),
-                    parsed.GetValue(sizes)!,
-                    parsed.GetValue(rounds),
-                    new Progress(Console.Out)
-                ).RunAsync(cancellationToken)
-        );
-        return command;
-    }
-
     private static Option<string?> AddVersion(Command command) => command.AddOption<string?>("--version", "Kubernetes version.");
-
-    private static Option<int[]> AddSizes(Command command) =>
-        command.AddOption<int[]>("--sizes", "Sizes of etcd's data in MB, up to 8000.").WithDefault([100, 1000]);
 
     private static Option<int> AddWrites(Command command) =>
         command.AddOption<int>("--writes", "Writes per second through etcd.").WithDefault(500);
 
     private static Option<int> AddRequests(Command command) =>
         command.AddOption<int>("--requests", "Requests per second on each way to the API.").WithDefault(10);
-
-    private static Option<int> AddRounds(Command command) =>
-        command.AddOption<int>("--rounds", "How often everything is measured.").WithDefault(3);
 }

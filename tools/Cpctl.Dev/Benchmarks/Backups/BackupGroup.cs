@@ -48,14 +48,7 @@ internal sealed class BackupGroup(SuiteOptions options) : IBenchmarkGroup
     public async Task MeasureAsync(SharedCluster shared, Measurements measured, CancellationToken cancellationToken)
     {
         var filled = await shared.FilledAsync(options.Large, cancellationToken);
-        var turns = await BackupTurns.TakeAsync(
-            filled,
-            [filled.Save, filled.Create],
-            options.Rounds,
-            WritesPerSecond,
-            shared.Progress,
-            cancellationToken
-        );
+        var turns = await BackupTurns.TakeAsync(filled, options.Rounds, WritesPerSecond, shared.Progress, cancellationToken);
         var due = turns with { Writes = [.. WriteLatency.WithOmitted(turns.Writes, TimeSpan.FromSeconds(1.0 / WritesPerSecond))] };
         foreach (var (ours, theirs) in turns.Of(filled.Create).Zip(turns.Of(filled.Save)))
         {

@@ -7,15 +7,12 @@ namespace Cpctl.Dev.Benchmarks.Backups;
 /// <summary>
 /// The results of backup commands that ran in alternation on a large etcd, and the writes of a client that ran throughout.
 /// </summary>
-/// <param name="AtRest">The client's write latency before the first command.</param>
-internal sealed record BackupTurns(long SnapshotBytes, IReadOnlyList<BackupTurn> Turns, IReadOnlyList<Attempt> Writes, WriteLatency? AtRest)
+internal sealed record BackupTurns(IReadOnlyList<BackupTurn> Turns, IReadOnlyList<Attempt> Writes)
 {
     private static readonly TimeSpan Rest = TimeSpan.FromSeconds(10);
 
-    /// <param name="contenders">The commands to measure, which must include <see cref="FilledCluster.Save"/>.</param>
     public static async Task<BackupTurns> TakeAsync(
         FilledCluster filled,
-        IReadOnlyList<Contender> contenders,
         int rounds,
         int writesPerSecond,
         Progress progress,
@@ -30,12 +27,11 @@ internal sealed record BackupTurns(long SnapshotBytes, IReadOnlyList<BackupTurn>
         try
         {
             await Task.Delay(Rest, TimeProvider.System, cancellationToken);
-            var atRest = WriteLatency.Of(writer.Log.Attempts(), [(TimeSpan.FromSeconds(1), clock.Now)]);
             for (var round = 1; round <= rounds; round++)
             {
                 await progress.StepAsync($"backups, round {round} of {rounds}", async () =>
                 {
-                    foreach (var contender in contenders)
+                    foreach (var contender in new[] { filled.Save, filled.Create })
                     {
                         await filled.Node.ShellAsync(contender.Before, cancellationToken);
                         var from = clock.Now;
@@ -44,9 +40,8 @@ internal sealed record BackupTurns(long SnapshotBytes, IReadOnlyList<BackupTurn>
                     }
                 });
             }
-            var bytes = long.Parse((await filled.Node.ShellAsync($"stat -c %s {FilledCluster.Snapshot}", cancellationToken)).Trim());
             await filled.Node.ShellAsync($"rm -f {FilledCluster.Snapshot} {FilledCluster.Bundle}", cancellationToken);
-            return new BackupTurns(bytes, turns, writer.Log.Attempts(), atRest);
+            return new BackupTurns(turns, writer.Log.Attempts());
         }
         finally
         {
@@ -57,8 +52,7 @@ internal sealed record BackupTurns(long SnapshotBytes, IReadOnlyList<BackupTurn>
 
     public IEnumerable<BackupTurn> Of(Contender contender) => Turns.Where(turn => turn.Contender == contender);
 
-    public WriteLatency? During(params IEnumerable<BackupTurn> turns) =>
-        WriteLatency.Of(Writes, [.. turns.Select(turn => (turn.From, turn.To))]);
+    public WriteLatency? During(BackupTurn turn) => WriteLatency.Of(Writes, [(turn.From, turn.To)]);
 }
 
 /// <param name="From">When the command started, on the writing client's clock.</param>

@@ -43,7 +43,6 @@ internal sealed class FilledCluster : IDisposable
         Recipient = recipient;
         Create = new(
             "cpctl backup create, read back and verified",
-            "make",
             ["cpctl", "backup", "create", "-r", recipient, "-o", Bundle],
             $"rm -f {Bundle}; sync"
         );
@@ -68,8 +67,7 @@ internal sealed class FilledCluster : IDisposable
     public string Recipient { get; }
 
     /// <summary>The command that writes <see cref="Snapshot"/>.</summary>
-    public Contender Save { get; } =
-        new("etcdctl snapshot save", "make", [.. Etcdctl, "snapshot", "save", Snapshot], $"rm -f {Snapshot}; sync");
+    public Contender Save { get; } = new("etcdctl snapshot save", [.. Etcdctl, "snapshot", "save", Snapshot], $"rm -f {Snapshot}; sync");
 
     /// <summary>The command that writes <see cref="Bundle"/>, which <see cref="Key"/> decrypts.</summary>
     public Contender Create { get; }

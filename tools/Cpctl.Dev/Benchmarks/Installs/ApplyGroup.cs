@@ -49,7 +49,7 @@ internal sealed class ApplyGroup(SuiteOptions options) : IBenchmarkGroup
             // cpctl apply skips the verification, and still succeeds, if no node has a network plugin.
             if (!ours.Result.Output.Contains("passed `cpctl verify`", StringComparison.Ordinal))
                 throw new InvalidOperationException($"cpctl apply did not verify the cluster: {ours.Result.Output}");
-            measured.Add(First, ours.Result.Seconds, theirs.Result.Total.TotalSeconds);
+            measured.Add(First, ours.Result.Seconds, theirs.Result.TotalSeconds);
             measured.Add(First, ours.Timeline, theirs.Timeline);
             measured.Add(Second, (await ApplyAsync(workstation, cancellationToken)).Seconds);
         }

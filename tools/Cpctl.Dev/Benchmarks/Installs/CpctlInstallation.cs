@@ -11,21 +11,14 @@ namespace Cpctl.Dev.Benchmarks.Installs;
 /// </summary>
 internal sealed class CpctlInstallation(Cluster cluster, Toolchain toolchain, Progress progress)
 {
-    public async Task<Installation> InstallAsync(IReadOnlyList<Node> nodes, CancellationToken cancellationToken)
+    public async Task<TimeSpan> InstallAsync(IReadOnlyList<Node> nodes, CancellationToken cancellationToken)
     {
         var installer = new Installer(cluster, toolchain, progress);
         await installer.ConfigureAsync(nodes[0], change: null, cancellationToken);
         var watch = Stopwatch.StartNew();
         await installer.RunBootstrapAsync(nodes[0], cancellationToken);
-        var bootstrapped = watch.Elapsed;
-        var steps = new List<(string, TimeSpan)> { ($"{nodes[0].Name}: cpctl bootstrap", bootstrapped) };
         if (nodes.Count > 1)
-        {
             await installer.JoinAsync(nodes[0], nodes.Skip(1), cancellationToken: cancellationToken);
-            steps.Add(
-                ($"{string.Join(", ", nodes.Skip(1).Select(node => node.Name))}: cpctl join, together", watch.Elapsed - bootstrapped)
-            );
-        }
-        return new Installation(steps, watch.Elapsed);
+        return watch.Elapsed;
     }
 }

@@ -28,7 +28,7 @@ internal sealed class InstallGroup(SuiteOptions options, int size, Row row) : IB
             var theirs = await TimelineRecording.OfAsync(nodes, () => kubeadm.InstallAsync(nodes, cancellationToken), cancellationToken);
             nodes = await shared.BareAsync(size, cancellationToken);
             var ours = await TimelineRecording.OfAsync(nodes, () => shared.InstallAsync(nodes, cancellationToken), cancellationToken);
-            measured.Add(row, ours.Result.Total.TotalSeconds, theirs.Result.Total.TotalSeconds);
+            measured.Add(row, ours.Result.TotalSeconds, theirs.Result.TotalSeconds);
             measured.Add(row, ours.Timeline, theirs.Timeline);
         }
     }

@@ -40,29 +40,20 @@ internal sealed class KubeadmBaseline(Cluster cluster, Toolchain toolchain, Prog
                 + $"Name a folder with a later etcd in {EtcdRelease.Variable}."
             : null;
 
-    public async Task<Installation> InstallAsync(IReadOnlyList<Node> nodes, CancellationToken cancellationToken)
+    public async Task<TimeSpan> InstallAsync(IReadOnlyList<Node> nodes, CancellationToken cancellationToken)
     {
         var endpoint = await new Installer(cluster, toolchain, progress).EndpointAsync(nodes[0], cancellationToken);
         var kubeadm = new KubeadmInstaller(toolchain, endpoint);
         await kubeadm.ConfigureAsync(nodes[0], change: null, cancellationToken);
-        var steps = new List<(string, TimeSpan)>();
         var total = Stopwatch.StartNew();
-        KubeadmJoin? join = null;
-        await TimeAsync($"{nodes[0].Name}: kubeadm init", async () => join = await kubeadm.InitAsync(nodes[0], cancellationToken));
+        var join = await progress.StepAsync($"{nodes[0].Name}: kubeadm init", () => kubeadm.InitAsync(nodes[0], cancellationToken));
         foreach (var node in nodes.Skip(1))
         {
-            await TimeAsync($"{node.Name}: kubeadm join", () =>
-                kubeadm.JoinAsync(node, join!, isWorker: node.Name.StartsWith('w'), cancellationToken)
+            await progress.StepAsync($"{node.Name}: kubeadm join", () =>
+                kubeadm.JoinAsync(node, join, isWorker: node.Name.StartsWith('w'), cancellationToken)
             );
         }
 
-        return new Installation(steps, total.Elapsed);
-
-        async Task TimeAsync(string title, Func<Task> step)
-        {
-            var watch = Stopwatch.StartNew();
-            await progress.StepAsync(title, step);
-            steps.Add((title, watch.Elapsed));
-        }
+        return total.Elapsed;
     }
 }

@@ -5,9 +5,8 @@ namespace Cpctl.Dev.Benchmarks.Measuring;
 
 /// <summary>The resource usage of one command on a node, as the kernel reports it when the process exits.</summary>
 /// <param name="Seconds">Wall-clock time.</param>
-/// <param name="CpuSeconds">User and system time of all threads.</param>
 /// <param name="PeakMebibytes">Peak resident memory, including mapped files.</param>
-internal sealed record MeasuredCommand(double Seconds, double CpuSeconds, double PeakMebibytes)
+internal sealed record MeasuredCommand(double Seconds, double PeakMebibytes)
 {
     private const string Label = "measured ";
 
@@ -22,7 +21,7 @@ internal sealed record MeasuredCommand(double Seconds, double CpuSeconds, double
         syscall(61, $child, $status, 0, $usage);
         my $end = now();
         my @u = unpack("q5", $usage);
-        printf("measured %.4f %.4f %d\n", $end - $begin, $u[0] + $u[1] / 1e6 + $u[2] + $u[3] / 1e6, $u[4]);
+        printf("measured %.4f %d\n", $end - $begin, $u[4]);
         my $ended = unpack("l", $status);
         exit($ended & 127 ? 128 + ($ended & 127) : $ended >> 8);
         """;
@@ -39,6 +38,6 @@ internal sealed record MeasuredCommand(double Seconds, double CpuSeconds, double
         var line = output.Split('\n').LastOrDefault(line => line.StartsWith(Label, StringComparison.Ordinal))
             ?? throw new InvalidOperationException($"Nothing was measured: {output}");
         var numbers = line[Label.Length..].Split(' ').Select(number => double.Parse(number, CultureInfo.InvariantCulture)).ToArray();
-        return new MeasuredCommand(numbers[0], numbers[1], numbers[2] / 1024);
+        return new MeasuredCommand(numbers[0], numbers[1] / 1024);
     }
 }

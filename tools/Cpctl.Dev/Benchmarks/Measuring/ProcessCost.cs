@@ -6,9 +6,8 @@ namespace Cpctl.Dev.Benchmarks.Measuring;
 /// <summary>The memory and CPU usage of an idle program.</summary>
 /// <param name="Program">agent or operator.</param>
 /// <param name="PssMebibytes">Proportional set size: pages shared with other processes are divided among them.</param>
-/// <param name="RssMebibytes">Resident set size.</param>
 /// <param name="CpuPercent">Percent of one core, including child processes.</param>
-internal sealed record ProcessCost(string Program, double PssMebibytes, double RssMebibytes, double CpuPercent)
+internal sealed record ProcessCost(string Program, double PssMebibytes, double CpuPercent)
 {
     /// <summary>Certificates and files are checked once a minute. A shorter time would count that work twice or not at all.</summary>
     private const int MeasuredSeconds = 60;
@@ -20,7 +19,7 @@ internal sealed record ProcessCost(string Program, double PssMebibytes, double R
         for program in agent operator; do
           pids=$(pgrep -f "cpctl $program" | head -1)
           [ -n "$pids" ] || continue
-          echo "$program $pids $(awk '/^Pss:/{p=$2} /^Rss:/{r=$2} END{print p, r}' /proc/$pids/smaps_rollup) $(awk '{print $14 + $15 + $16 + $17}' /proc/$pids/stat)"
+          echo "$program $pids $(awk '/^Pss:/{p=$2} END{print p}' /proc/$pids/smaps_rollup) $(awk '{print $14 + $15 + $16 + $17}' /proc/$pids/stat)"
         done
         """;
 
@@ -36,13 +35,12 @@ internal sealed record ProcessCost(string Program, double PssMebibytes, double R
                 .Select(sample => new ProcessCost(
                     sample.Program,
                     sample.Pss / 1024,
-                    sample.Rss / 1024,
                     (sample.Ticks - before.First(earlier => earlier.Pid == sample.Pid).Ticks) / TicksPerSecond / MeasuredSeconds * 100
                 )),
         ];
     }
 
-    private static async Task<IReadOnlyList<(string Program, string Pid, double Pss, double Rss, double Ticks)>> SampleAsync(
+    private static async Task<IReadOnlyList<(string Program, string Pid, double Pss, double Ticks)>> SampleAsync(
         Node node,
         CancellationToken cancellationToken
     ) =>
@@ -50,7 +48,7 @@ internal sealed record ProcessCost(string Program, double PssMebibytes, double R
             .. (await node.ShellAsync(Script, cancellationToken))
                 .Split('\n', StringSplitOptions.RemoveEmptyEntries)
                 .Select(line => line.Split(' '))
-                .Select(words => (words[0], words[1], Number(words[2]), Number(words[3]), Number(words[4]))),
+                .Select(words => (words[0], words[1], Number(words[2]), Number(words[3]))),
         ];
 
     private static double Number(string text) => double.Parse(text, CultureInfo.InvariantCulture);

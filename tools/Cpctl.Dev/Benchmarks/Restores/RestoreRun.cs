@@ -16,9 +16,6 @@ internal sealed record RestoreRun(
 {
     private const string DataPhase = "data";
 
-    /// <summary>The time before the first phase, in which the whole bundle is read and verified.</summary>
-    public double OpeningSeconds => Math.Max(0, Ours.Seconds - Phases.Max(phase => (phase.At + phase.Took).TotalSeconds));
-
     /// <summary>How long a plain copy of the snapshot takes to reach the disk.</summary>
     public double CopySeconds { get; init; }
 
@@ -29,8 +26,6 @@ internal sealed record RestoreRun(
     /// <exception cref="InvalidOperationException">The journal has no such phase. Reporting zero would falsely meet every goal.</exception>
     public double DataSeconds =>
         Phases.Any(one => one.Phase == DataPhase)
-            ? SecondsOf(DataPhase)
+            ? Phases.Where(one => one.Phase == DataPhase).Sum(one => one.Took.TotalSeconds)
             : throw new InvalidOperationException($"The journal of the restore has no phase \"{DataPhase}\".");
-
-    public double SecondsOf(string phase) => Phases.Where(one => one.Phase == phase).Sum(one => one.Took.TotalSeconds);
 }

@@ -29,12 +29,12 @@ internal sealed class SharedCluster(Toolchain toolchain, Progress progress) : IA
         return FreshNodes.AddAsync(Cluster, Toolchain, size, Progress, cancellationToken);
     }
 
-    /// <summary>Installs cpctl on the nodes of <see cref="BareAsync"/>.</summary>
-    public async Task<Installation> InstallAsync(IReadOnlyList<Node> nodes, CancellationToken cancellationToken)
+    /// <summary>Installs cpctl on the nodes of <see cref="BareAsync"/>, and returns how long that took.</summary>
+    public async Task<TimeSpan> InstallAsync(IReadOnlyList<Node> nodes, CancellationToken cancellationToken)
     {
-        var installation = await new CpctlInstallation(Cluster, Toolchain, Progress).InstallAsync(nodes, cancellationToken);
+        var took = await new CpctlInstallation(Cluster, Toolchain, Progress).InstallAsync(nodes, cancellationToken);
         (_installed, _installedAt) = (nodes, TimeProvider.System.GetTimestamp());
-        return installation;
+        return took;
     }
 
     public async Task<IReadOnlyList<Node>> InstalledAsync(int size, CancellationToken cancellationToken)
