@@ -38,6 +38,7 @@ public sealed class SimulationTests
     [InlineData("story seed=1\n1 kill what=etdc")]
     [InlineData("story seed=1\n1 reboot after=etcd-stopp")]
     [InlineData("story seed=1\n1 isolate")]
+    [InlineData("story seed=1\n1 expect what=RevisionFialed")]
     public void Story_WithAWrongLine_IsRefused(string text) => Assert.Throws<FormatException>(() => Story.Parse(text));
 
     /// <summary>Seed 5 runs first in one process and last in the other, and must take the same course.</summary>
@@ -66,12 +67,8 @@ public sealed class SimulationTests
 
         var output = await PassWhenIdleAsync([.. files.SelectMany(file => new[] { "--story", file })]);
 
-        Assert.Contains($"total: {files.Count} stories, 0 failed", output, StringComparison.Ordinal);
-
-        // An obstacle would excuse unfinished work. Only a single node that gets a second one may be left with any.
-        Assert.All(output.Split('\n').Where(line => line.Split(' ') is ["seed", _, not "control-planes=1", ..]), line =>
-            Assert.EndsWith("ok: the spec is reached", line, StringComparison.Ordinal)
-        );
+        // An obstacle would excuse unfinished work.
+        Assert.Equal(files.Count, output.Split('\n').Count(line => line.EndsWith("ok: the spec is reached", StringComparison.Ordinal)));
     }
 
     internal static Task<string> PassAsync(params string[] arguments) => RunAsync([Program], arguments);

@@ -13,7 +13,7 @@ internal sealed class Actions(Truth truth, Administrator administrator, ProofRul
     private static readonly string[] Sequels = ["take-back", "resume", "commit-trial", "undo-trial"];
 
     /// <summary>The actions that only written stories have.</summary>
-    private static readonly string[] NeverDrawn = ["defragment", "repair-etcd"];
+    private static readonly string[] NeverDrawn = ["defragment", "repair-etcd", "expect"];
 
     /// <summary>The actions that take a voter away, for a while or for good.</summary>
     public static IReadOnlyList<string> Disruptions { get; } = ["reboot", "restart-etcd", "try-defragment", "remove", "demote"];
@@ -68,9 +68,25 @@ internal sealed class Actions(Truth truth, Administrator administrator, ProofRul
             "assign-pool" => administrator.AssignPoolAsync(machine),
             "backup" => administrator.Backups.CreateAsync(machine),
             "restore" => administrator.Backups.RestoreAsync(machine, action.What),
+            "expect" => ExpectAsync(action.What, action.For),
             _ => Task.FromResult($"leaves {action.Kind} out"),
         };
         truth.World.Say("administrator", await doing);
+    }
+
+    /// <summary>Fails the story unless a condition has the reason within these seconds, so that a story can't miss its subject.</summary>
+    private async Task<string> ExpectAsync(string reason, double seconds)
+    {
+        for (var waited = 0; waited <= seconds; waited++)
+        {
+            if (truth.ControlPlane.Status?.Conditions.Any(one => one.Reason == reason) == true)
+                return $"sees {reason}";
+            await truth.World.DelayAsync(1);
+        }
+
+        var reasons = truth.ControlPlane.Status?.Conditions.Select(one => $"{one.Type}={one.Reason}") ?? [];
+        truth.World.Violate("expectation", $"no condition has the reason {reason}: {string.Join(' ', reasons)}");
+        return $"misses {reason}";
     }
 
     private Task<string> RetryAsync()

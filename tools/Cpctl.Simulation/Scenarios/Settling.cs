@@ -3,7 +3,9 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
 using Cpctl.Pki.Rotation;
 using Cpctl.Simulation.Administration;
+using Cpctl.Simulation.Kernel;
 using Cpctl.Simulation.Kubernetes;
+using Cpctl.StaticPods.NodeObjects;
 
 namespace Cpctl.Simulation.Scenarios;
 
@@ -54,6 +56,12 @@ internal sealed class Settling(Truth truth, Faults faults, Administrator adminis
 
     private bool IsLastToLeave =>
         truth.Nodes.Where(one => one.Node.Spec.Role == NodeRoles.ControlPlane).ToList() is [{ Node.Spec.DesiredRole: NodeRoles.Worker }];
+
+    /// <summary>The nodes that work may wait for. A worker must not hold up the control plane's revisions.</summary>
+    private IEnumerable<(Machine Machine, ControlPlaneNode Node)> Awaited =>
+        truth.WithRole(NodeRoles.ControlPlane).All(machine => Truth.LastGoodRevision(machine) == Status.LatestRevision)
+            ? truth.Nodes
+            : truth.Nodes.Where(one => one.Node.Spec.Role == NodeRoles.ControlPlane);
 
     private bool SaysWhy =>
         IsCurrent
@@ -171,6 +179,8 @@ internal sealed class Settling(Truth truth, Faults faults, Administrator adminis
             {
                 if (!Truth.HasAgent(machine))
                     yield return $"{machine} has no agent";
+                if (AgentLiveness.IsLate(node, truth.World.Clock.GetUtcNow()))
+                    yield return $"{machine} does not report";
                 continue;
             }
 
@@ -188,8 +198,9 @@ internal sealed class Settling(Truth truth, Faults faults, Administrator adminis
     }
 
     private string? Obstacle() =>
-        truth.Nodes.Any(one => faults.Dead.Contains(one.Machine)) ? "a node stays dead"
-        : truth.Nodes.Any(one => one.Machine.Broken.Exists(what => Hinders(what, one.Node))) ? "a node stays broken"
+        truth.Nodes.Any(one => IsDownWithoutCause(one.Machine, one.Node)) ? null
+        : Awaited.Any(one => faults.Dead.Contains(one.Machine)) ? "a node stays dead"
+        : Awaited.Any(one => one.Machine.Broken.Exists(what => Hinders(what, one.Node))) ? "a node stays broken"
         : truth.EtcdCluster.Voters.Count() == 2 ? "two voters have none to spare"
         : faults.Count > 1
         && faults.Deletions.LostWorkers.Exists(name => Status.Rotation?.Waiting?.Contains(name, StringComparison.Ordinal) == true)
@@ -200,6 +211,13 @@ internal sealed class Settling(Truth truth, Faults faults, Administrator adminis
         : Status.Upgrade?.Trial is { IsOpen: false, IsCommitted: false } undone && undone.Version == truth.ControlPlane.Spec.Version
             ? "the spec names the version of an undone trial"
         : null;
+
+    /// <summary>An obstacle may hold work up, but must not keep down a sound node that has served and is to stay.</summary>
+    private bool IsDownWithoutCause(Machine machine, ControlPlaneNode node) =>
+        node is { Spec: { Role: NodeRoles.ControlPlane, Leave: not true, DesiredRole: null }, Status.Etcd.WantsToJoin: not true }
+        && machine is { IsOn: true, Broken.Count: 0 }
+        && Truth.LastGoodRevision(machine) is not null
+        && truth.Defects(machine).Any();
 
     /// <summary>A promotion that can't end must be given up. A worker runs no control plane, but may be missed as a spare.</summary>
     private bool Hinders(string broken, ControlPlaneNode node) =>

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Cpctl.Api.Contract.Configuration;
+using Cpctl.Api.Contract.Status;
 using Cpctl.Simulation.Administration;
 using static System.FormattableString;
 
@@ -92,6 +93,7 @@ internal sealed record Story(int Seed, ClusterShape Shape, double Seconds, bool 
             "join" => ["", "control-plane", "worker", "required"],
             "remove" => ["", "evict"],
             "restore" => ["", "later", "abort"],
+            "expect" => [.. typeof(ConditionReasons).GetFields().Select(field => field.GetValue(null)).OfType<string>()],
             _ => [""],
         };
 
