@@ -96,20 +96,8 @@ public sealed class KeyStore
 }
 
 /// <summary>One version of a key.</summary>
-public sealed class StoredValue(string key, byte[] value, long createRevision, long modRevision, long version, long lease)
+public sealed record StoredValue(string Key, byte[] Value, long CreateRevision, long ModRevision, long Version, long Lease)
 {
-    public string Key => key;
-
-    public byte[] Value => value;
-
-    public long CreateRevision => createRevision;
-
-    public long ModRevision => modRevision;
-
-    public long Version => version;
-
-    public long Lease => lease;
-
     /// <summary>The API server's cache of the decoded value.</summary>
     public object? Parsed { get; set; }
 }
