@@ -44,6 +44,9 @@ internal sealed class EtcdDisk : IDisposable
     /// <summary>The last raft entry that the directory had when it was opened.</summary>
     public ulong IndexAtStart { get; }
 
+    /// <summary>What <see cref="Buffer"/> holds. The members of a cluster save the same state one after the other.</summary>
+    private static (KeyStore Store, long Compacted, RaftState State) Buffered { get; set; }
+
     /// <summary>Reads the keys of a directory that a restore has built.</summary>
     public static KeyStore Load(string directory)
     {
@@ -81,9 +84,15 @@ internal sealed class EtcdDisk : IDisposable
 
     private Span<byte> Image(RaftState state)
     {
-        var image = Buffer;
-        image.SetLength(0);
-        var bolt = new BoltWriter(image, 4096);
+        if (Buffered != (_store, _store.Compacted, state))
+            Fill(state);
+        return Buffer.GetBuffer().AsSpan(0, (int)Buffer.Length);
+    }
+
+    private void Fill(RaftState state)
+    {
+        Buffer.SetLength(0);
+        var bolt = new BoltWriter(Buffer, 4096);
         bolt.Bucket("key"u8);
         var values = state.Index == 0 ? [] : _store.Between("", KeyRequests.EndOfKeys, state.Revision);
 
@@ -108,7 +117,7 @@ internal sealed class EtcdDisk : IDisposable
         bolt.Bucket(EtcdMetaBucketKeys.Bucket);
         bolt.Add(EtcdMetaBucketKeys.ConsistentIndex, index);
         bolt.Finish();
-        return image.GetBuffer().AsSpan(0, (int)image.Length);
+        Buffered = (_store, _store.Compacted, state);
     }
 
     private static ulong ReadIndex(string path)
