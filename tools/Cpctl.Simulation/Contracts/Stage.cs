@@ -29,8 +29,6 @@ internal abstract class Stage(TimeProvider time, TextWriter transcript)
 
     public async Task SeeAsync(string what, Task call) => Note(what, await FailureOfAsync(call) ?? "ok");
 
-    public Task PauseAsync(double seconds) => Task.Delay(TimeSpan.FromSeconds(seconds), time, CancellationToken.None);
-
     public async Task UntilAsync(Func<Task<bool>> holds)
     {
         var start = time.GetTimestamp();
@@ -38,7 +36,7 @@ internal abstract class Stage(TimeProvider time, TextWriter transcript)
         {
             if (time.GetElapsedTime(start) > TimeSpan.FromMinutes(1))
                 throw new TimeoutException(await FailureOfAsync(attempt));
-            await PauseAsync(0.1);
+            await Task.Delay(TimeSpan.FromSeconds(0.1), time, CancellationToken.None);
         }
     }
 

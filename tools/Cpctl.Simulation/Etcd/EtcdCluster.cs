@@ -88,14 +88,7 @@ internal sealed class EtcdCluster
     public MemberEntry Add(string peerUrl, bool isLearner, ulong? id = null)
     {
         var machine = World.Machines.Find(one => one.Address.ToString() == new Uri(peerUrl).Host);
-        _members.Add(
-            new MemberEntry(this, id ?? NewId())
-            {
-                PeerUrl = peerUrl,
-                IsLearner = isLearner,
-                Machine = machine,
-            }
-        );
+        _members.Add(new MemberEntry(this, id ?? NewId(), peerUrl) { IsLearner = isLearner, Machine = machine });
         Commit();
         return _members[^1];
     }
@@ -136,7 +129,7 @@ internal sealed class EtcdCluster
     public void DropLostLinks()
     {
         foreach (var member in Processes)
-            member.Links.RemoveAll(link => !Processes.Contains(link.Peer) || !World.Reaches(member.Machine, link.Peer.Machine));
+            member.Links.RemoveAll(link => link.Peer.HasLeft || !World.Reaches(member.Machine, link.Peer.Machine));
 
         if (_leader is not null && !(_members.Contains(_leader) && HasMajority(_leader, _ => true)))
         {
@@ -246,7 +239,7 @@ internal sealed class EtcdClusters
 }
 
 /// <summary>An entry of the member list. It outlives the member's processes.</summary>
-internal sealed class MemberEntry(EtcdCluster cluster, ulong id)
+internal sealed class MemberEntry(EtcdCluster cluster, ulong id, string peerUrl)
 {
     public EtcdCluster Cluster => cluster;
 
@@ -255,7 +248,7 @@ internal sealed class MemberEntry(EtcdCluster cluster, ulong id)
     /// <summary>Empty until the member has started.</summary>
     public string Name { get; set; } = "";
 
-    public required string PeerUrl { get; set; }
+    public string PeerUrl { get; set; } = peerUrl;
 
     public string[] ClientUrls { get; set; } = [];
 

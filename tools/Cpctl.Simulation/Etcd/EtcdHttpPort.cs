@@ -9,16 +9,11 @@ internal sealed class EtcdHttpPort : Server
     /// <summary>Null while etcd opens its database.</summary>
     public EtcdMember? Member { get; set; }
 
-    public override Task<HttpResponseMessage> HandleAsync(
-        HttpRequestMessage request,
-        byte[] body,
-        Caller caller,
-        CancellationToken cancellationToken
-    )
+    public override Task<HttpResponseMessage> HandleAsync(ServerRequest request, CancellationToken cancellationToken)
     {
-        var text = Member is { } member ? Answer(member, request.RequestUri!) : null;
+        var text = Member is { } member ? Answer(member, request.Url) : null;
         var status = text is null ? HttpStatusCode.ServiceUnavailable : HttpStatusCode.OK;
-        return Task.FromResult(new HttpResponseMessage(status) { Content = new StringContent(text ?? "RAFT NO LEADER, or an alarm") });
+        return Task.FromResult(Text(status, text ?? "RAFT NO LEADER, or an alarm"));
     }
 
     private static string? Answer(EtcdMember member, Uri url) =>

@@ -42,6 +42,9 @@ internal sealed class EtcdMember(SimulatedProcess process, EtcdSettings settings
     /// <summary>Whether the member had everything that is committed when the cluster last looked for cuts.</summary>
     public bool Follows { get; private set; }
 
+    /// <summary>Whether this process has ended, or its member was removed.</summary>
+    public bool HasLeft => entry.Running != this || entry.RemovedAt is not null;
+
     public bool HasLeader => Cluster.Leader is not null && Follows;
 
     /// <summary>Whether this is a voter that has a leader with a quorum now.</summary>
@@ -148,11 +151,7 @@ internal sealed class EtcdMember(SimulatedProcess process, EtcdSettings settings
         Cluster.DropLostLinks();
     }
 
-    public RpcException NotModelled(string what)
-    {
-        World.Violate("not modelled", $"etcd: {what}");
-        return new RpcException(new Status(StatusCode.Unimplemented, what));
-    }
+    public RpcException NotModelled(string what) => World.NotModelled($"etcd: {what}");
 
     /// <summary>Waits as a proposal or a linearizable read does.</summary>
     public async Task WaitForLeaderAsync(CancellationToken cancellationToken)
@@ -213,17 +212,13 @@ internal sealed class EtcdMember(SimulatedProcess process, EtcdSettings settings
             }
             else
             {
-                yield return request is LeaseKeepAliveRequest ? await CallAsync(request, cancellationToken) : throw NotModelled(method);
+                throw NotModelled(method);
             }
         }
     }
 
-    public override Task<HttpResponseMessage> HandleAsync(
-        HttpRequestMessage request,
-        byte[] body,
-        Caller caller,
-        CancellationToken cancellationToken
-    ) => new EtcdHttpPort { Member = this }.HandleAsync(request, body, caller, cancellationToken);
+    public override Task<HttpResponseMessage> HandleAsync(ServerRequest request, CancellationToken cancellationToken) =>
+        new EtcdHttpPort { Member = this }.HandleAsync(request, cancellationToken);
 
     private void Accept(bool isForLearners)
     {

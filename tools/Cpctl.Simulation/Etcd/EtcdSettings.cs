@@ -9,10 +9,8 @@ namespace Cpctl.Simulation.Etcd;
 /// <summary>The flags of an etcd process. etcd reads its trusted CAs at its start, and its own certificates at each handshake.</summary>
 internal sealed class EtcdSettings(SimulatedProcess process, Container container)
 {
-    private readonly string _clientAuthorities = File.ReadAllText(PathOf(container, "trusted-ca-file"));
-    private readonly string _peerAuthorities = File.ReadAllText(PathOf(container, "peer-trusted-ca-file"));
-    private readonly string _serverFile = PathOf(container, "cert-file");
-    private readonly string _peerFile = PathOf(container, "peer-cert-file");
+    private readonly string _clientAuthorities = File.ReadAllText(container.PathOf("trusted-ca-file")!);
+    private readonly string _peerAuthorities = File.ReadAllText(container.PathOf("peer-trusted-ca-file")!);
 
     public Machine Machine => process.Machine;
 
@@ -20,7 +18,7 @@ internal sealed class EtcdSettings(SimulatedProcess process, Container container
 
     public string Name => container.Flag("name")!;
 
-    public string DataDirectory => PathOf(container, "data-dir");
+    public string DataDirectory => container.PathOf("data-dir")!;
 
     public string PeerUrl => container.Flag("initial-advertise-peer-urls")!;
 
@@ -41,14 +39,14 @@ internal sealed class EtcdSettings(SimulatedProcess process, Container container
 
     public long Quota { get; } = long.Parse(container.Flag("quota-backend-bytes") ?? "2147483648", CultureInfo.InvariantCulture);
 
-    public X509Certificate2Collection ServerChain => Trust.Read(_serverFile);
+    public X509Certificate2Collection ServerChain => Trust.Read(container.PathOf("cert-file")!);
+
+    private X509Certificate2Collection PeerChain => Trust.Read(container.PathOf("peer-cert-file")!);
 
     public bool Admits(Caller caller) => Trust.Verifies(caller.Certificates, _clientAuthorities, Machine.Now);
 
     /// <summary>Whether a new connection between two peers succeeds now.</summary>
     public bool CanConnect(EtcdSettings peer) => process.World.Reaches(Machine, peer.Machine) && Trusts(peer) && peer.Trusts(this);
 
-    private static string PathOf(Container container, string flag) => container.Resolve(container.Flag(flag)!);
-
-    private bool Trusts(EtcdSettings peer) => Trust.Verifies(Trust.Read(peer._peerFile), _peerAuthorities, Machine.Now);
+    private bool Trusts(EtcdSettings peer) => Trust.Verifies(peer.PeerChain, _peerAuthorities, Machine.Now);
 }

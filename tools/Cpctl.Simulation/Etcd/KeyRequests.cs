@@ -54,15 +54,6 @@ internal static class KeyRequests
                     ID = id,
                     TTL = (long)life.TotalSeconds,
                 };
-            case LeaseKeepAliveRequest renewal:
-                if (cluster.Leases.TryGetValue(renewal.ID, out var lease))
-                    cluster.Leases[renewal.ID] = (lease.Life, now + lease.Life);
-                return new LeaseKeepAliveResponse
-                {
-                    Header = member.Header,
-                    ID = renewal.ID,
-                    TTL = (long)lease.Life.TotalSeconds,
-                };
             case CompactionRequest compaction:
                 if (compaction.Revision <= store.Compacted)
                     throw Compacted();

@@ -24,9 +24,9 @@ internal sealed class ApiLink
     private readonly string _certificateFile;
     private (ApiServer? Server, TimeSpan Until) _accepted;
 
-    public ApiLink(SimulatedProcess process, Container container, string kubeconfig)
+    public ApiLink(SimulatedProcess process, Container container, string kubeconfigFlag)
     {
-        var config = Yaml.Read(File.ReadAllText(container.Resolve(kubeconfig)))!;
+        var config = Yaml.Read(File.ReadAllText(container.PathOf(kubeconfigFlag)!))!;
         var cluster = config["clusters"]![0]!["cluster"]!;
         (_process, _server) = (process, new Uri($"{cluster["server"]}"));
         _authorities = File.ReadAllText(container.Resolve($"{cluster["certificate-authority"]}"));
@@ -45,7 +45,7 @@ internal sealed class ApiLink
         if (_accepted.Server != server || clock.Elapsed > _accepted.Until)
         {
             using var request = new HttpRequestMessage(HttpMethod.Get, new Uri(_server, "/version"));
-            using var answer = await server.HandleAsync(request, [], new Caller(_process, Certificates), _process.Gone);
+            using var answer = await server.HandleAsync(new(request, [], new Caller(_process, Certificates)), _process.Gone);
             if (!answer.IsSuccessStatusCode || !Trust.Verifies(server.Certificates ?? [], _authorities, _process.Machine.Now))
                 return null;
 

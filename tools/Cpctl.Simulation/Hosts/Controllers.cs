@@ -15,7 +15,7 @@ internal sealed class Controllers(SimulatedProcess process, Container container)
     private static readonly TimeSpan Quarantine = TimeSpan.FromMinutes(1);
 
     /// <summary>The controller manager reads the CAs only at its start.</summary>
-    private readonly string _authorities = File.ReadAllText(container.Resolve(container.Flag("root-ca-file")!));
+    private readonly string _authorities = File.ReadAllText(container.PathOf("root-ca-file")!);
     private readonly Dictionary<string, (string? Renewed, TimeSpan At)> _heard = new(StringComparer.Ordinal);
     private int _rounds;
 

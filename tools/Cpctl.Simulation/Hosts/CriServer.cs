@@ -106,14 +106,8 @@ internal sealed class CriServer(Machine machine) : Server
             {
                 Image = _runtime.Images.Contains(name) ? ImageOf(name) : null,
             },
-            _ => throw NotModelled(request.Descriptor.Name),
+            _ => throw machine.World.NotModelled($"containerd on {machine} is sent {request.Descriptor.Name}"),
         };
-
-    private RpcException NotModelled(string what)
-    {
-        machine.World.Violate("not modelled", $"containerd on {machine} is sent {what}");
-        return new RpcException(new Status(StatusCode.Unimplemented, what));
-    }
 
     private ContainerRun RunOf(string id) => _runtime.Runs.Find(run => run.Status.Id == id) ?? throw NotFound(id);
 

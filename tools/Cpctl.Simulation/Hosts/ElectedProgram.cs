@@ -19,7 +19,7 @@ internal static class ElectedProgram
         var (name, clock) = (container.Arguments[0], process.World.Clock);
         var isScheduler = name == "kube-scheduler";
         var port = isScheduler ? ComponentPorts.Scheduler : ComponentPorts.ControllerManager;
-        var api = new ApiLink(process, container, container.Flag("authentication-kubeconfig")!);
+        var api = new ApiLink(process, container, "authentication-kubeconfig");
 
         // The real programs present a self-signed certificate. Nobody verifies it, so any other will do.
         X509Certificate2Collection certificates = api.Certificates;

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Security.Cryptography.X509Certificates;
 using Cpctl.Simulation.Kernel;
 
@@ -9,18 +10,13 @@ internal sealed class HealthServer(Func<X509Certificate2Collection?> certificate
 {
     public override X509Certificate2Collection? Certificates => certificates();
 
-    public override Task<HttpResponseMessage> HandleAsync(
-        HttpRequestMessage request,
-        byte[] body,
-        Caller caller,
-        CancellationToken cancellationToken
-    )
+    public override Task<HttpResponseMessage> HandleAsync(ServerRequest request, CancellationToken cancellationToken)
     {
-        var path = request.RequestUri!.AbsolutePath;
+        var path = request.Url.AbsolutePath;
         if (path is "/healthz" or "/livez" or "/readyz" or "/metrics")
-            return Task.FromResult(new HttpResponseMessage { Content = new StringContent(path is "/metrics" ? "" : "ok") });
+            return Task.FromResult(Text(HttpStatusCode.OK, path is "/metrics" ? "" : "ok"));
 
-        caller.Process.World.Violate("not modelled", $"{caller.Process} asks for {request.RequestUri}");
-        return base.HandleAsync(request, body, caller, cancellationToken);
+        request.Caller.Process.World.Violate("not modelled", $"{request.Caller.Process} asks for {request.Url}");
+        return base.HandleAsync(request, cancellationToken);
     }
 }

@@ -60,7 +60,7 @@ internal static class HostPrograms
         packages.Installed = installs ? packages.Offered : packages.Installed;
         var (exitCode, output) = command switch
         {
-            ["systemctl", .. var arguments] => process.Machine.Part<ServiceManager>().Run(arguments),
+            ["systemctl", .. var arguments] => process.Machine.Systemctl(arguments),
             ["uname", ..] => (0, $"6.12.{packages.Installed}\n"),
             ["apt-get", "upgrade", ..] when packages.Offered > packages.Installed => (
                 0,

@@ -1,7 +1,6 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Simulation.Kernel;
 using Cpctl.Simulation.Networking;
-using Cpctl.Simulation.Programs;
 
 namespace Cpctl.Simulation.Hosts;
 
@@ -34,7 +33,7 @@ internal static class HostSystem
         Write(machine.Paths.RuntimeSocket, "");
         machine.Start("containerd", process => process.Ended).TryListen(SimulatedNetwork.RuntimePort, new CriServer(machine));
         var units = new Units(machine);
-        machine.Part<ServiceManager>().Run = units.Systemctl;
+        machine.Systemctl = units.Systemctl;
         machine.Start("systemd", units.RunAsync);
     }
 }

@@ -14,7 +14,7 @@ internal static class Kubelet
     /// <param name="command">Its arguments, and its version as the image's tag.</param>
     public static async Task<int> RunAsync(SimulatedProcess process, Container command)
     {
-        var text = File.ReadAllText(command.Resolve(command.Flag("config")!));
+        var text = File.ReadAllText(command.PathOf("config")!);
         var fatal = command.FatalFlag ?? Array.Find(text.Split(), Container.IsFatal);
         if (fatal is not null || Yaml.Read(text) is not JsonObject config)
         {
@@ -22,7 +22,7 @@ internal static class Kubelet
             return 1;
         }
 
-        var api = new ApiLink(process, command, command.Flag("kubeconfig")!);
+        var api = new ApiLink(process, command, "kubeconfig");
         var file = command.Resolve($"{config["tlsCertFile"]}");
         var (first, reloads) = (Trust.Read(file), Version.Parse(command.Version).Minor >= ReloadsSince);
         process.TryListen(ComponentPorts.Kubelet, new HealthServer(() => reloads && File.Exists(file) ? Trust.Read(file) : first));

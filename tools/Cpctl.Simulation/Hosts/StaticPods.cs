@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Simulation.Kernel;
 using Cpctl.Simulation.Networking;
@@ -57,7 +58,7 @@ internal sealed class StaticPods(SimulatedProcess kubelet, string node)
 
         try
         {
-            var read = Yaml.Read(File.ReadAllText(file));
+            var read = PureCalls.Current.Call(File.ReadAllText(file), static text => Yaml.Read(text));
             return _parsed[version] = read is JsonObject pod && pod["spec"] is JsonObject ? new PodFile(pod, node) : null;
         }
         catch (YamlFormatException e)
@@ -134,7 +135,7 @@ internal sealed class StaticPods(SimulatedProcess kubelet, string node)
         using var request = new HttpRequestMessage(HttpMethod.Get, $"{get["scheme"] ?? "http"}://localhost:{get["port"]}{get["path"]}");
         try
         {
-            using var answer = await listener.Server.HandleAsync(request, [], new Caller(kubelet, []), limit.Token).WaitAsync(limit.Token);
+            using var answer = await listener.Server.HandleAsync(new(request, [], new(kubelet, [])), limit.Token).WaitAsync(limit.Token);
             return answer.IsSuccessStatusCode;
         }
         catch (Exception e) when (e is OperationCanceledException or HttpRequestException or IOException)

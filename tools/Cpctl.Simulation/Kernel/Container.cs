@@ -14,6 +14,9 @@ internal sealed record Container(
     /// <summary>A flag with this in its value makes a modelled program exit at its start, like a setting that nobody can check.</summary>
     public const string Fatal = "fatal";
 
+    /// <summary>The arguments are part of the key, because a copy with other arguments shares this cache.</summary>
+    private readonly Dictionary<(object Arguments, string Flag), string?> _paths = [];
+
     /// <summary>The image's tag, without a leading "v" or a suffix.</summary>
     public string Version => Image[(Image.LastIndexOf(':') + 1)..].TrimStart('v').Split('-')[0];
 
@@ -28,4 +31,10 @@ internal sealed record Container(
         var prefix = $"--{name}=";
         return Arguments.LastOrDefault(argument => argument.StartsWith(prefix, StringComparison.Ordinal))?[prefix.Length..];
     }
+
+    /// <summary>Returns the place under the machine's folder of the path that a flag names.</summary>
+    public string? PathOf(string flag) =>
+        _paths.TryGetValue((Arguments, flag), out var known)
+            ? known
+            : _paths[(Arguments, flag)] = Flag(flag) is { } path ? Resolve(path) : null;
 }

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Security.Cryptography.X509Certificates;
 using Google.Protobuf;
 using Grpc.Core;
@@ -14,13 +15,8 @@ internal abstract class Server
     public virtual bool Admits(Caller caller) => true;
 
     /// <summary>Answers HTTP. A watch answers with a <see cref="StreamContent"/> that is read as it grows.</summary>
-    /// <param name="body">The request's content, already read.</param>
-    public virtual Task<HttpResponseMessage> HandleAsync(
-        HttpRequestMessage request,
-        byte[] body,
-        Caller caller,
-        CancellationToken cancellationToken
-    ) => Task.FromResult(new HttpResponseMessage(System.Net.HttpStatusCode.NotFound));
+    public virtual Task<HttpResponseMessage> HandleAsync(ServerRequest request, CancellationToken cancellationToken) =>
+        Task.FromResult(new HttpResponseMessage(HttpStatusCode.NotFound));
 
     /// <summary>Answers a unary gRPC call. The request's type tells the method.</summary>
     /// <exception cref="RpcException">The server's refusal.</exception>
@@ -34,6 +30,14 @@ internal abstract class Server
         IAsyncEnumerable<IMessage> requests,
         CancellationToken cancellationToken
     ) => throw new RpcException(new Status(StatusCode.Unimplemented, method));
+
+    protected static HttpResponseMessage Text(HttpStatusCode code, string text) => new(code) { Content = new StringContent(text) };
+}
+
+/// <param name="Body">The message's content, already read.</param>
+internal sealed record ServerRequest(HttpRequestMessage Message, byte[] Body, Caller Caller)
+{
+    public Uri Url => Message.RequestUri!;
 }
 
 /// <summary>One connection's client. The instance lives as long as the connection, so servers may cache by it.</summary>

@@ -8,7 +8,7 @@ namespace Cpctl.Simulation.Kernel;
 /// removed, and every seam ignores it. It is then cancelled, only so that it releases its locks and memory.
 /// </summary>
 [SuppressMessage("Design", "CA1001", Justification = "The token sources have no timers, and are used after the process has ended.")]
-internal sealed class SimulatedProcess
+internal sealed class SimulatedProcess(Machine machine, string name, string link)
 {
     public const int KilledExitCode = 137;
     private const int KeptLines = 20;
@@ -17,14 +17,6 @@ internal sealed class SimulatedProcess
     private readonly CancellationTokenSource _stopping = new();
     private readonly CancellationTokenSource _gone = new();
     private readonly TaskCompletionSource<int> _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private readonly string _link;
-
-    public SimulatedProcess(Machine machine, string name, string link)
-    {
-        (Machine, Name, _link) = (machine, name, link);
-        Paths = new NodePaths(link);
-        Time = new MachineClock(machine);
-    }
 
     /// <summary>Raised at the very moment of the end, before any more code of the process runs.</summary>
     public Action? Ending { get; set; }
@@ -32,16 +24,16 @@ internal sealed class SimulatedProcess
     /// <summary>The process whose code is running; null in the scenario and its checks.</summary>
     public static SimulatedProcess? Current => Running.Value;
 
-    public Machine Machine { get; }
+    public Machine Machine => machine;
 
     public World World => Machine.World;
 
-    public string Name { get; }
+    public string Name => name;
 
-    public NodePaths Paths { get; }
+    public NodePaths Paths { get; } = new(link);
 
     /// <summary>The machine's clock.</summary>
-    public TimeProvider Time { get; }
+    public TimeProvider Time { get; } = new MachineClock(machine);
 
     public bool IsAlive => !_ended.Task.IsCompleted;
 
@@ -52,6 +44,9 @@ internal sealed class SimulatedProcess
     public CancellationToken Gone => _gone.Token;
 
     public Task<int> Ended => _ended.Task;
+
+    /// <summary>The seams with which the process's servers answer; null for a model, which needs none.</summary>
+    public ExecutionContext? Seams { get; set; }
 
     public Queue<string> LastLines { get; } = new();
 
@@ -123,7 +118,7 @@ internal sealed class SimulatedProcess
             return;
 
         World.Say(ToString(), $"ends with {exitCode}");
-        File.Delete(_link);
+        File.Delete(link);
         Machine.Processes.Remove(this);
         foreach (var port in Machine.Ports.Keys.ToList())
             Close(port);

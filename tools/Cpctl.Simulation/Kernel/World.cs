@@ -1,4 +1,5 @@
 using System.Net;
+using Grpc.Core;
 
 namespace Cpctl.Simulation.Kernel;
 
@@ -48,6 +49,13 @@ internal sealed class World(int seed, TextWriter? log) : IDisposable
     {
         Say("VIOLATION", $"{rule}: {what}");
         Violations.Add(new Violation(Clock.Elapsed, rule, what));
+    }
+
+    /// <summary>Fails the run because of a gRPC call that no model knows, and returns the refusal for its client.</summary>
+    public RpcException NotModelled(string what)
+    {
+        Violate("not modelled", what);
+        return new RpcException(new Status(StatusCode.Unimplemented, what));
     }
 
     public void Dispose() => Directory.Delete(Root, recursive: true);

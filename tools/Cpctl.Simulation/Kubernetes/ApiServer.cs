@@ -11,20 +11,19 @@ using Cpctl.Simulation.Networking;
 namespace Cpctl.Simulation.Kubernetes;
 
 /// <summary>kube-apiserver's TLS, users, health and connection to etcd. <see cref="ObjectApi"/> does the rest.</summary>
-internal sealed class ApiServer : Server
+internal sealed class ApiServer(SimulatedProcess process, Container container) : Server
 {
     /// <summary>How long etcd keeps a write that it can't commit. Without a limit, a write could take effect hours later.</summary>
     private const int WriteSeconds = 7;
     private static readonly TimeSpan CompactionInterval = TimeSpan.FromMinutes(5);
 
-    private readonly SimulatedProcess _process;
-    private readonly Container _container;
-    private readonly Authenticator _authenticator;
-    private readonly EncryptionProviders _encryption;
-    private readonly Uri[] _etcdServers;
-    private readonly string _etcdAuthorities;
+    private readonly Authenticator _authenticator = new(container, process.Time);
+    private readonly EncryptionProviders _encryption = new(
+        Read(container, "encryption-provider-config") is { } text ? Yaml.Read(text) : null
+    );
+    private readonly Uri[] _etcdServers = [.. container.Flag("etcd-servers")!.Split(',').Select(url => new Uri(url))];
+    private readonly string _etcdAuthorities = Read(container, "etcd-cafile") ?? "";
     private readonly List<ObjectWatch> _watches = [];
-    private readonly Dictionary<string, string?> _files = new(StringComparer.Ordinal);
     private X509Certificate2Collection? _serving;
     private string _clientAuthorities = "";
     private EtcdMember? _connected;
@@ -33,31 +32,23 @@ internal sealed class ApiServer : Server
     private (TimeSpan At, long Revision) _compaction;
     private bool _hasSynced;
 
-    public ApiServer(SimulatedProcess process, Container container)
-    {
-        (_process, _container, _authenticator) = (process, container, new Authenticator(container, process.Time));
-        _encryption = new EncryptionProviders(Read("encryption-provider-config") is { } text ? Yaml.Read(text) : null);
-        _etcdServers = [.. container.Flag("etcd-servers")!.Split(',').Select(url => new Uri(url))];
-        _etcdAuthorities = Read("etcd-cafile") ?? "";
-    }
-
-    public bool IsReady => _hasSynced && !_process.Stopping.IsCancellationRequested && Connect() is not null;
+    public bool IsReady => _hasSynced && !process.Stopping.IsCancellationRequested && Connect() is not null;
 
     /// <summary>The name of an encryption key that a stored value needs and this server lacks.</summary>
     public string? MissingKey => _api is null ? null : _encryption.MissingKey(_api.Store);
 
     public override X509Certificate2Collection? Certificates => _serving = Chain("tls-cert-file") ?? _serving;
 
-    private World World => _process.World;
+    private World World => process.World;
 
     public bool AcceptsTokensOf(ApiServer issuer) => _authenticator.AcceptsTokensOf(issuer._authenticator);
 
     /// <summary>Returns the etcd member that serves this server now. Certificates are checked only when the member changes.</summary>
     public EtcdMember? Connect()
     {
-        foreach (var url in _process.IsAlive ? _etcdServers : [])
+        foreach (var url in process.IsAlive ? _etcdServers : [])
         {
-            if (SimulatedNetwork.Find(_process.Machine, url.Host, url.Port)?.Server is not EtcdMember { Serves: true } member)
+            if (SimulatedNetwork.Find(process.Machine, url.Host, url.Port)?.Server is not EtcdMember { Serves: true } member)
                 continue;
             if (member != _connected && !ShakesHands(member))
                 continue;
@@ -65,7 +56,7 @@ internal sealed class ApiServer : Server
             if (_api?.Store != member.Cluster.Store)
             {
                 _watches.ForEach(watch => watch.Expire());
-                _api = new ObjectApi(member.Cluster.Store, _process.Time, _encryption);
+                _api = new ObjectApi(member.Cluster.Store, process.Time, _encryption);
                 (_authorizer, _compaction) = (new Authorizer(_api), (World.Clock.Elapsed, 0));
             }
 
@@ -93,27 +84,22 @@ internal sealed class ApiServer : Server
         if (member.Cluster.IsFull)
             return;
 
-        SystemObjects.Ensure(_api!.Objects, _container.Flag("service-cluster-ip-range") ?? "10.0.0.0/24");
+        SystemObjects.Ensure(_api!.Objects, container.Flag("service-cluster-ip-range") ?? "10.0.0.0/24");
         SystemObjects.Publish(_api.Objects, "client-ca-file", _clientAuthorities);
-        SystemObjects.Publish(_api.Objects, "requestheader-client-ca-file", Read("requestheader-client-ca-file") ?? "");
+        SystemObjects.Publish(_api.Objects, "requestheader-client-ca-file", Read(container, "requestheader-client-ca-file") ?? "");
     }
 
-    public override async Task<HttpResponseMessage> HandleAsync(
-        HttpRequestMessage request,
-        byte[] body,
-        Caller caller,
-        CancellationToken cancellationToken
-    )
+    public override async Task<HttpResponseMessage> HandleAsync(ServerRequest request, CancellationToken cancellationToken)
     {
         HttpResponseMessage response;
         try
         {
-            var call = new ApiCall(request, body);
-            call.User = Identify(caller, request.Headers.Authorization?.Parameter, call.Path)
+            var call = new ApiCall(request.Message, request.Body);
+            call.User = Identify(request.Caller, request.Message.Headers.Authorization?.Parameter, call.Path)
                 ?? throw ApiCall.Refusal(HttpStatusCode.Unauthorized, "Unauthorized");
             if (!_authorizer!.Allows(call.User, call))
                 throw Forbidden(call);
-            response = AnswerWithoutEtcd(call) ?? await AnswerAsync(call, caller, cancellationToken);
+            response = AnswerWithoutEtcd(call) ?? await AnswerAsync(call, request.Caller, cancellationToken);
         }
         catch (KubernetesApiException e)
         {
@@ -121,15 +107,13 @@ internal sealed class ApiServer : Server
         }
         catch (Exception e) when (e is not OperationCanceledException)
         {
-            World.Violate("not modelled", $"{request.Method} {request.RequestUri} by {caller.Process}: {e}");
+            World.Violate("not modelled", $"{request.Message.Method} {request.Url} by {request.Caller.Process}: {e}");
             response = Text(HttpStatusCode.NotImplemented, "not modelled");
         }
 
-        response.Headers.Date = _process.Machine.Now;
+        response.Headers.Date = process.Machine.Now;
         return response;
     }
-
-    private static HttpResponseMessage Text(HttpStatusCode code, string text) => new(code) { Content = new StringContent(text) };
 
     private static KubernetesApiException Forbidden(ApiCall call)
     {
@@ -149,7 +133,7 @@ internal sealed class ApiServer : Server
         caller.Certificates.Count > 0
             ? _authenticator.OfCertificate(caller, _clientAuthorities) ?? _authenticator.OfCertificate(caller, ReloadAuthorities())
         : token is not null ? _authenticator.OfToken(token, _api!.Objects)
-        : path is "/healthz" or "/livez" or "/readyz" || _container.Flag("authentication-config") is null ? ApiUser.Anonymous
+        : path is "/healthz" or "/livez" or "/readyz" || container.Flag("authentication-config") is null ? ApiUser.Anonymous
         : null;
 
     private HttpResponseMessage? AnswerWithoutEtcd(ApiCall call)
@@ -160,7 +144,7 @@ internal sealed class ApiServer : Server
             return Text(HttpStatusCode.OK, "# TYPE apiserver_requested_deprecated_apis gauge\n");
         if (call.Path == "/version")
         {
-            var (version, parts) = (_container.Version, _container.Version.Split('.'));
+            var (version, parts) = (container.Version, container.Version.Split('.'));
             return ApiCall.Answer(
                 new JsonObject
                 {
@@ -177,7 +161,7 @@ internal sealed class ApiServer : Server
         var failed =
             call.Query["exclude"] != "etcd" && Connect() is null ? "etcd"
             : call.Path != "/readyz" ? null
-            : _process.Stopping.IsCancellationRequested ? "shutdown"
+            : process.Stopping.IsCancellationRequested ? "shutdown"
             : _hasSynced ? null
             : "informer-sync";
         return failed is null
@@ -187,7 +171,7 @@ internal sealed class ApiServer : Server
 
     private async Task<HttpResponseMessage> AnswerAsync(ApiCall call, Caller caller, CancellationToken cancellationToken)
     {
-        if (call.Plural is "tokenreviews" or "subjectaccessreviews" || call.Subresource == "token")
+        if (call.Plural == "tokenreviews" || call.Subresource == "token")
             return ApiCall.Answer(Review(call, StrictJson.ParseObject(call.Body)), HttpStatusCode.Created);
 
         await ReachEtcdAsync(call.Verb is "get" or "list" or "watch" ? int.MaxValue : WriteSeconds, cancellationToken);
@@ -201,21 +185,15 @@ internal sealed class ApiServer : Server
         return response;
     }
 
-    /// <summary>Fills in the status of a TokenRequest, a TokenReview or a SubjectAccessReview.</summary>
+    /// <summary>Fills in the status of a TokenRequest or a TokenReview.</summary>
     private JsonObject Review(ApiCall call, JsonObject review)
     {
         var spec = review["spec"]!;
         var status = review["status"] = new JsonObject();
         if (call.Subresource == "token")
         {
-            var end = _process.Machine.Now.AddSeconds((long?)spec["expirationSeconds"] ?? 3600);
+            var end = process.Machine.Now.AddSeconds((long?)spec["expirationSeconds"] ?? 3600);
             status["token"] = _authenticator.Issue(call.Namespace!, call.Name!, end);
-        }
-        else if (call.Plural == "subjectaccessreviews")
-        {
-            var user = new ApiUser($"{spec["user"]}", [.. (spec["groups"]?.AsArray() ?? []).Select(group => $"{group}")]);
-            var asked = spec["nonResourceAttributes"] ?? throw new NotSupportedException();
-            status["allowed"] = _authorizer!.Allows(user, $"{asked["verb"]}", $"{asked["path"]}");
         }
         else if (_authenticator.OfToken($"{spec["token"]}", _api!.Objects) is { } known)
         {
@@ -229,7 +207,7 @@ internal sealed class ApiServer : Server
     private async Task RunAsync(ObjectWatch watch, SimulatedProcess client)
     {
         var faults = client.Machine.Part<WatchFaults>();
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(_process.Gone, client.Gone);
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(process.Gone, client.Gone);
         async Task HoldAsync(long happened, CancellationToken cancellationToken)
         {
             if (faults.Lag - World.Clock.GetElapsedTime(happened) is { Ticks: > 0 } rest)
@@ -248,7 +226,7 @@ internal sealed class ApiServer : Server
     {
         for (var waited = 0; Connect() is null; waited++)
         {
-            _process.Gone.ThrowIfCancellationRequested();
+            process.Gone.ThrowIfCancellationRequested();
             if (waited == seconds)
                 throw new KubernetesApiException(HttpStatusCode.InternalServerError, "", "etcdserver: request timed out");
             await World.DelayAsync(1, cancellationToken);
@@ -257,19 +235,14 @@ internal sealed class ApiServer : Server
 
     /// <summary>etcd's client reads its certificate for each connection, but its CAs only at the start.</summary>
     private bool ShakesHands(EtcdMember member) =>
-        member.Admits(new Caller(_process, Chain("etcd-certfile") ?? []))
-        && (member.Certificates is not { } shown || Trust.Verifies(shown, _etcdAuthorities, _process.Machine.Now));
+        member.Admits(new Caller(process, Chain("etcd-certfile") ?? []))
+        && (member.Certificates is not { } shown || Trust.Verifies(shown, _etcdAuthorities, process.Machine.Now));
 
     /// <summary>The real server watches the file. Reading it again before a client is refused makes a new CA count at once.</summary>
-    private string ReloadAuthorities() => _clientAuthorities = Read("client-ca-file") ?? _clientAuthorities;
+    private string ReloadAuthorities() => _clientAuthorities = Read(container, "client-ca-file") ?? _clientAuthorities;
 
-    private string? PathOf(string flag) =>
-        _files.TryGetValue(flag, out var known)
-            ? known
-            : _files[flag] = _container.Flag(flag) is { } path ? _container.Resolve(path) : null;
-
-    private string? Read(string flag) => PathOf(flag) is { } file ? FileCache.Text(file) : null;
+    private static string? Read(Container container, string flag) => container.PathOf(flag) is { } file ? FileCache.Text(file) : null;
 
     private X509Certificate2Collection? Chain(string flag) =>
-        PathOf(flag) is { } file && Trust.Read(file) is { Count: > 0 } chain ? chain : null;
+        container.PathOf(flag) is { } file && Trust.Read(file) is { Count: > 0 } chain ? chain : null;
 }

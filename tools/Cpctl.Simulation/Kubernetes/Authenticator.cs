@@ -20,8 +20,8 @@ internal sealed class Authenticator(Container container, TimeProvider time)
     private static readonly TimeSpan Recheck = TimeSpan.FromSeconds(5);
 
     private readonly ConditionalWeakTable<Caller, Verdict> _verdicts = new();
-    private readonly string _signer = container.Flag("service-account-signing-key-file") is { } file
-        ? KeyId(PrivateKey.FromPem(File.ReadAllText(container.Resolve(file))).PublicKeyInfo)
+    private readonly string _signer = container.PathOf("service-account-signing-key-file") is { } file
+        ? KeyId(PrivateKey.FromPem(File.ReadAllText(file)).PublicKeyInfo)
         : "external";
 
     private readonly List<string> _accepted =

@@ -14,13 +14,13 @@ internal sealed class Authorizer(ObjectApi api)
         call.Plural is null
             ? Allows(user, call.Verb, call.Path)
             : Grants(user, call.Namespace, rule =>
-                Has(rule["verbs"], call.Verb)
+                Has(rule["resources"], call.Subresource is null ? call.Plural : $"{call.Plural}/{call.Subresource}")
+                && Has(rule["verbs"], call.Verb)
                 && Has(rule["apiGroups"], call.Group!)
-                && Has(rule["resources"], call.Subresource is null ? call.Plural : $"{call.Plural}/{call.Subresource}")
                 && (rule["resourceNames"] is not JsonArray { Count: > 0 } names || names.Any(name => (string?)name == call.Name))
             );
 
-    public bool Allows(ApiUser user, string verb, string path) =>
+    private bool Allows(ApiUser user, string verb, string path) =>
         path is "/healthz" or "/livez" or "/readyz" or "/version"
         || (path.StartsWith("/api", StringComparison.Ordinal) && user != ApiUser.Anonymous)
         || Grants(user, null, rule => Has(rule["verbs"], verb) && Has(rule["nonResourceURLs"], path));

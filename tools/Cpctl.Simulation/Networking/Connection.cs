@@ -53,11 +53,7 @@ internal sealed class Connection(Route route, Caller caller, TimeSpan keepAlive)
     public Task<T> Serve<T>(Func<Task<T>> handle)
     {
         Task<T>? answer = null;
-        ExecutionContext.Run(
-            SimulatedNetwork.ContextOf(route.Listener.Process) ?? World.Clock.EmptyContext,
-            _ => answer = RunAsync(),
-            null
-        );
+        ExecutionContext.Run(route.Listener.Process.Seams ?? World.Clock.EmptyContext, _ => answer = RunAsync(), null);
         return answer!;
 
         // An exception must end up in the task, even if the server throws before it waits.

@@ -52,17 +52,14 @@ internal sealed class SimulatedHandler(SimulatedProcess client, SocketsHttpHandl
     {
         var (process, server) = connection.Route.Listener;
         var body = request.Content is null ? [] : await request.Content.ReadAsByteArrayAsync(cancellationToken);
+        var received = new ServerRequest(request, body, connection.Caller);
         var isWrite = request.Method != HttpMethod.Get;
         var abandoned = CancellationTokenSource.CreateLinkedTokenSource(process.Gone);
         var token = isWrite ? process.Gone : abandoned.Token;
         var isStream = false;
         try
         {
-            var response = await connection.ExchangeAsync(
-                isWrite,
-                () => server.HandleAsync(request, body, connection.Caller, token),
-                cancellationToken
-            );
+            var response = await connection.ExchangeAsync(isWrite, () => server.HandleAsync(received, token), cancellationToken);
             response.RequestMessage = request;
             response.Headers.Date ??= process.Machine.Now;
             if (response.Content is StreamContent content)
@@ -90,24 +87,13 @@ internal sealed class SimulatedHandler(SimulatedProcess client, SocketsHttpHandl
         request.Dispose();
     }
 
-    /// <summary>The body of an answer that is read as it grows, such as a watch.</summary>
-    private sealed class AnswerStream(Stream source, Connection connection, CancellationTokenSource abandoned) : Stream
+    /// <summary>The body of an answer that is read as it grows, such as a watch. The empty base class refuses writes.</summary>
+    private sealed class AnswerStream(Stream source, Connection connection, CancellationTokenSource abandoned)
+        : MemoryStream([], writable: false)
     {
         private readonly CancellationToken _abandoned = abandoned.Token;
 
-        public override bool CanRead => true;
-
         public override bool CanSeek => false;
-
-        public override bool CanWrite => false;
-
-        public override long Length => throw new NotSupportedException();
-
-        public override long Position
-        {
-            get => throw new NotSupportedException();
-            set => throw new NotSupportedException();
-        }
 
         public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
         {
@@ -129,14 +115,6 @@ internal sealed class SimulatedHandler(SimulatedProcess client, SocketsHttpHandl
             ReadAsync(buffer.AsMemory(offset, count), cancellationToken).AsTask();
 
         public override int Read(byte[] buffer, int offset, int count) => source.Read(buffer, offset, count);
-
-        public override void Flush() { }
-
-        public override long Seek(long offset, SeekOrigin origin) => throw new NotSupportedException();
-
-        public override void SetLength(long value) => throw new NotSupportedException();
-
-        public override void Write(byte[] buffer, int offset, int count) => throw new NotSupportedException();
 
         protected override void Dispose(bool disposing)
         {

@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
-using System.Runtime.CompilerServices;
 using System.Security.Cryptography.X509Certificates;
 using Cpctl.KubeClient;
 using Cpctl.NodeLocal;
@@ -18,8 +17,6 @@ internal sealed class SimulatedNetwork(SimulatedProcess process) : Network
     /// <summary>The port that stands for the agent's Unix socket.</summary>
     public const int AgentSocketPort = 2;
 
-    private static readonly ConditionalWeakTable<SimulatedProcess, ExecutionContext> Contexts = new();
-
     public override TimeProvider Time => process.Time;
 
     /// <summary>Gives the calling async flow the seams of a process. The process's servers then answer with those seams too.</summary>
@@ -27,13 +24,11 @@ internal sealed class SimulatedNetwork(SimulatedProcess process) : Network
     {
         Current = new SimulatedNetwork(process);
         HostPlatform.Current = new SimulatedPlatform(process);
-        Contexts.AddOrUpdate(process, ExecutionContext.Capture()!);
+        process.Seams = ExecutionContext.Capture();
     }
 
     /// <summary>Returns who would answer a new connection now.</summary>
     public static Listener? Find(Machine from, string host, int port) => Route.Find(from, host, port, out _)?.Listener;
-
-    public static ExecutionContext? ContextOf(SimulatedProcess process) => Contexts.TryGetValue(process, out var context) ? context : null;
 
     public override string CredentialFile(string path) =>
         path.StartsWith(process.World.Root, StringComparison.Ordinal) ? path : process.Paths.At(path.TrimStart('/'));

@@ -90,7 +90,7 @@ internal sealed class SimulatedHost(SimulatedProcess process) : IHost
         var (exitCode, output) = (Path.GetFileName(program), arguments) switch
         {
             _ when !process.IsAlive => (SimulatedProcess.KilledExitCode, ""),
-            ("systemctl", _) => _machine.Part<ServiceManager>().Run(arguments),
+            ("systemctl", _) => _machine.Systemctl(arguments),
             ("kubelet", ["--version"]) => (0, File.ReadAllText(_machine.Paths.At(program))),
             ("nft", ["--check", _]) or ("journalctl", _) => (0, ""),
             _ => NotModelled(),

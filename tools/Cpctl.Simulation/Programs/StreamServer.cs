@@ -11,14 +11,9 @@ internal sealed class StreamServer(Func<Stream, Task> serve) : Server
 {
     private readonly ExecutionContext _context = ExecutionContext.Capture()!;
 
-    public override async Task<HttpResponseMessage> HandleAsync(
-        HttpRequestMessage request,
-        byte[] body,
-        Caller caller,
-        CancellationToken cancellationToken
-    )
+    public override async Task<HttpResponseMessage> HandleAsync(ServerRequest request, CancellationToken cancellationToken)
     {
-        var head = Encoding.ASCII.GetBytes($"{request.Method} {request.RequestUri!.PathAndQuery} HTTP/1.1\r\n\r\n");
+        var head = Encoding.ASCII.GetBytes($"{request.Message.Method} {request.Url.PathAndQuery} HTTP/1.1\r\n\r\n");
         var connection = new MemoryStream();
         await connection.WriteAsync(head, cancellationToken);
         connection.Position = 0;
@@ -28,10 +23,7 @@ internal sealed class StreamServer(Func<Stream, Task> serve) : Server
 
         var reply = Encoding.UTF8.GetString(connection.ToArray().AsSpan(head.Length));
         return reply.Split("\r\n\r\n", 2) is [var headers, var text]
-            ? new HttpResponseMessage((HttpStatusCode)int.Parse(headers.Split(' ')[1], CultureInfo.InvariantCulture))
-            {
-                Content = new StringContent(text),
-            }
+            ? Text((HttpStatusCode)int.Parse(headers.Split(' ')[1], CultureInfo.InvariantCulture), text)
             : throw new HttpRequestException(HttpRequestError.ResponseEnded, "The response ended prematurely.");
     }
 }
