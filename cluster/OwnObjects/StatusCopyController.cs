@@ -78,7 +78,9 @@ public sealed partial class StatusCopyController : ControlPlaneControllerBase
             "restoring the status of the recreated ControlPlane",
             new FailingActivityStatus
             {
-                Error = $"the ConfigMap {WellKnownNames.StatusCopy} was damaged, so failed changes and automatic updates may be forgotten",
+                Error =
+                    $"the ConfigMap {WellKnownNames.StatusCopy} was damaged or written by a later release, "
+                    + "so failed changes and automatic updates may be forgotten",
                 Remedy = "Check that the spec has the versions and settings that you want; `cpctl rollout pause` holds changes meanwhile.",
             },
             TimeSpan.FromHours(1)

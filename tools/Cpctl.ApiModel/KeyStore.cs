@@ -14,7 +14,7 @@ public sealed class KeyStore
     /// <summary>The oldest revision that can be read; zero before the first compaction.</summary>
     public long Compacted { get; private set; }
 
-    /// <summary>The size of the current keys and of their history.</summary>
+    /// <summary>The size of the current values and of their history.</summary>
     public long Bytes { get; private set; }
 
     public static KeyStore Restored(long revision, IEnumerable<StoredValue> values)
