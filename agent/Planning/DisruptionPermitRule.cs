@@ -42,8 +42,8 @@ internal static class DisruptionPermitRule
             return new(DisruptionKinds.QuotaChange, ComponentNames.Etcd, StopsEtcd: true);
         if (!node.IsCommitted)
             return leadsToStop ? Rollout(node.Target.Number, stopsEtcd: true) : null;
-        if (leadsToStop && node.IsFallenBack && EtcdSteps.IsBeingReplaced(node))
-            return Rollout(node.Target.Number, stopsEtcd: true) with { IsFallback = true };
+        if (leadsToStop && EtcdSteps.IsReturning(node))
+            return Fallback(node);
 
         return restart?.Next is { } component && (step is ApplyStep.Restart || (leadsToStop && component == ComponentNames.Etcd))
             ? new(DisruptionKinds.Restart, restart.Id, component == ComponentNames.Etcd)
@@ -57,6 +57,16 @@ internal static class DisruptionPermitRule
     {
         var component = grant.StopsEtcd ? ComponentNames.Etcd : node.RestartNext;
         return EtcdFailoverSteps.Close(node) ?? WaitTimerKeys.ForOthers($"{component} can't be restarted now: {objection}", component);
+    }
+
+    /// <summary>
+    /// The status shows a return only after a failure. Without one, the operator would release the grant at once, because the node has
+    /// already reached that revision. It leaves a grant to expire whose id is no revision's number.
+    /// </summary>
+    private static RequiredDisruptionPermit Fallback(NodeObservation node)
+    {
+        var grant = Rollout(node.Target.Number, stopsEtcd: true) with { IsFallback = true };
+        return node.IsFallenBack ? grant : grant with { Id = $"{grant.Id} again" };
     }
 
     private static RequiredDisruptionPermit Rollout(long revision, bool stopsEtcd) =>

@@ -63,8 +63,16 @@ internal static class EtcdSteps
     public static bool LacksFirstPod(NodeObservation node) =>
         node.LastGood is null && !node.ManifestsOf(ComponentNames.Etcd).Any() && !node.HasLiveRunOf(ComponentNames.Etcd);
 
-    public static bool IsBeingReplaced(NodeObservation node) =>
-        node.Target.Pod(ComponentNames.Etcd) is { } pod && (!node.IsWritten(pod) || node.OldManifestsOf(pod).Any());
+    /// <summary>
+    /// Whether the node is going back to its last good revision, and another revision's etcd still runs. That revision has failed, or the
+    /// operator has taken it back.
+    /// </summary>
+    public static bool IsReturning(NodeObservation node) =>
+        node.IsCommitted
+        && node.Target.Pod(ComponentNames.Etcd) is { } pod
+        && OwnerOf(node) is { } owner
+        && owner != pod.PodName
+        && EtcdDowngradeCheck.Problem(node) is null;
 
     private static ApplyStep? Membership(NodeObservation node) => node.Etcd.HasIdentity ? WithIdentity(node) : WithoutIdentity(node);
 

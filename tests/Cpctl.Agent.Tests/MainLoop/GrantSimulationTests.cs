@@ -43,6 +43,23 @@ public sealed class GrantSimulationTests : IDisposable
         Assert.Equal("etcd can't be restarted now: cp2 holds the grant for a reboot", _node.Report!.Waiting);
     }
 
+    [Fact]
+    public async Task Revision_ThatIsTakenBackAfterItsEtcdStarted_ReturnsOnlyWithTheGrant()
+    {
+        await _node.AfterFirstRevisionAsync();
+        _node.Offer(SecondRevision.EtcdChanged);
+        await _node.UntilAsync(() => _node.Node.Etcd.Owner == "etcd-r2");
+        _node.Api.Target(1, retry: null);
+        _node.Gate.Grant(Other);
+
+        await _node.TurnsAsync(40);
+        Assert.Equal("etcd-r2", _node.Node.Etcd.Owner);
+
+        _node.Gate.Record = new();
+        await _node.ConvergeAsync();
+        Assert.Equal(("etcd-r1", "revision 1 again"), (_node.Node.Etcd.Owner, _node.Gate.Record.Holder?.Claim.Reason));
+    }
+
     [Theory]
     [InlineData(false)]
     [InlineData(true)]

@@ -76,10 +76,13 @@ public sealed class NodeDisruptionPlannerTests
         Assert.Equal("3", Next(3, Held(Rolling), failed, Node(2, 1), Node(3, 1)).Record.Holder?.Claim.Id);
     }
 
-    [Fact]
-    public void Next_RebootWasCancelled_ItsGrantIsLeftToExpire()
+    /// <summary>The reboot was cancelled, or the node returns to its revision without a failure. Its status shows neither.</summary>
+    [Theory]
+    [InlineData(Reboot, "r")]
+    [InlineData(DisruptionKinds.Rollout, "1 again")]
+    public void Next_HolderMayBeAtWorkUnseen_ItsGrantIsLeftToExpire(string operation, string id)
     {
-        var held = Held(Rebooting);
+        var held = Held(new("cp1", operation, id));
 
         var turn = Next(1, held, Node(1, 1), Asks(2, Reboot, "s"), Node(3, 1));
 
