@@ -3,6 +3,7 @@ using Cpctl.Agent.State;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
+using Cpctl.Etcd.Membership;
 
 namespace Cpctl.Agent.Planning;
 
@@ -59,14 +60,10 @@ internal static class DisruptionPermitRule
         return EtcdFailoverSteps.Close(node) ?? WaitTimerKeys.ForOthers($"{component} can't be restarted now: {objection}", component);
     }
 
-    /// <summary>
-    /// The status shows a return only after a failure. Without one, the operator would release the grant at once, because the node has
-    /// already reached that revision. It leaves a grant to expire whose id is no revision's number.
-    /// </summary>
     private static RequiredDisruptionPermit Fallback(NodeObservation node)
     {
         var grant = Rollout(node.Target.Number, stopsEtcd: true) with { IsFallback = true };
-        return node.IsFallenBack ? grant : grant with { Id = $"{grant.Id} again" };
+        return node.IsFallenBack ? grant : grant with { Id = grant.Id + DisruptionRequest.Again };
     }
 
     private static RequiredDisruptionPermit Rollout(long revision, bool stopsEtcd) =>

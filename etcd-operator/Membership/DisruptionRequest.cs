@@ -12,6 +12,9 @@ namespace Cpctl.Etcd.Membership;
 /// <param name="StopsEtcd">Whether the node's etcd member may stop serving, so that the other members must keep the quorum.</param>
 public sealed record DisruptionRequest(string Node, string Operation, string Id, bool StopsEtcd = true)
 {
+    /// <summary>Follows the revision's number in the id of a request that <see cref="IsUnreported"/>.</summary>
+    public const string Again = " again";
+
     /// <summary>The reason for disrupting the node, as a noun phrase for messages.</summary>
     public string Reason =>
         Operation switch
@@ -38,6 +41,13 @@ public sealed record DisruptionRequest(string Node, string Operation, string Id,
     [JsonIgnore]
     public bool IsForAgent =>
         Operation is DisruptionKinds.Rollout or DisruptionKinds.Restart or DisruptionKinds.Reboot or DisruptionKinds.MachineTrial;
+
+    /// <summary>
+    /// Whether an agent returns to its last good revision without a failure. Its status does not show that, so the operator neither renews
+    /// nor releases the grant. Earlier releases do the same, because the id is no number.
+    /// </summary>
+    [JsonIgnore]
+    public bool IsUnreported => Operation == DisruptionKinds.Rollout && Id.EndsWith(Again, StringComparison.Ordinal);
 
     /// <summary>Creates an operation's request for permission to disrupt the node of an etcd member.</summary>
     public static DisruptionRequest Of(ObservedMember member, string operation) =>

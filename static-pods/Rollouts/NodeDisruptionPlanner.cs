@@ -39,6 +39,7 @@ internal static class NodeDisruptionPlanner
         var wanted = state
             .Nodes.SelectMany(UnderWay)
             .Concat(asking.Where(CanWait).Select(node => node.Request))
+            .Concat(gate.Record.Waiting.Append(gate.Record.Holder).Select(one => one?.Claim).Where(claim => claim?.IsUnreported == true))
             .Append(step.Claim)
             .ToList();
         var pruned = gate.Record with
@@ -108,7 +109,7 @@ internal static class NodeDisruptionPlanner
         if (state.Nodes.FirstOrDefault(other => other.Name == claim.Node) is not { } node)
             return record.Without(claim);
 
-        if (!UnderWay(node).Any(claim.Continues))
+        if (!claim.IsUnreported && !UnderWay(node).Any(claim.Continues))
             return IsFinished(node, claim) ? record.Without(claim) : record;
 
         if (IsStalled(node, claim))
@@ -118,7 +119,7 @@ internal static class NodeDisruptionPlanner
         if (held.Held >= limit && !record.IsOverdue(claim))
             record = record with { Overdue = [.. record.Overdue, claim] };
 
-        var renews = held.IsDueForRenewal && !DisruptionGate.MustYield(gate with { Record = record }, claim);
+        var renews = held.IsDueForRenewal && !claim.IsUnreported && !DisruptionGate.MustYield(gate with { Record = record }, claim);
         return renews ? record with { Holder = held.Renewed(gate.Now) } : record;
     }
 

@@ -90,6 +90,16 @@ public sealed class NodeDisruptionPlannerTests
     }
 
     [Fact]
+    public void Next_UnreportedReturn_KeepsItsPlaceInTheQueue_AndCanBecomeOverdue()
+    {
+        var ticket = Held(Rolling with { Id = "1 again" });
+        RolloutNode[] nodes = [Node(1, 1), Node(2, 1), Node(3, 1)];
+
+        Assert.Equal([ticket], NextFrom(1, new() { Waiting = [ticket] }, nodes).Record.Waiting);
+        Assert.Equal([ticket.Claim], Next(1, ticket with { Held = TimeSpan.FromHours(1) }, nodes).Record.Overdue);
+    }
+
+    [Fact]
     public void Next_HolderFellSilentWithItsMemberUp_LosesGrantAndApproval()
     {
         var silent = Asks(1, Reboot, "r") with { RequestIsAllowed = true, Reachable = false };
