@@ -78,6 +78,18 @@ public static class DisruptionGate
     }
 
     /// <summary>
+    /// Whether a node's machine may go down at any moment. A learner may reboot without regard to the quorum, so it must not be promoted
+    /// then. The grant alone does not tell: it lasts until the node votes again, but its agent confirms it only before the reboot.
+    /// </summary>
+    internal static bool MayGoDown(DisruptionGateState record, DisruptionApiInputs facts, string node) =>
+        facts.ShuttingDown.Contains(node, StringComparer.Ordinal)
+        || (
+            record.WithoutExpired().Holder is { Claim.Operation: DisruptionKinds.Reboot or DisruptionKinds.MachineTrial } holder
+            && holder.Claim.Node == node
+            && (holder.IsConfirmed || holder.Renewals == 0)
+        );
+
+    /// <summary>
     /// Whether a restart holds the permission to disrupt a node while a rollout to the same node waits. That could deadlock: a restart
     /// proceeds only on a healthy node, and the node may need the rollout to become healthy. A restart that is under way is not affected,
     /// because its agent renews the permission itself.

@@ -26,6 +26,9 @@ internal static class LearnerPlanner
                 : new MembershipStep.Wait($"no node has the peer URL of learner {learner.Info.Display}");
         }
 
+        if (requests.PromotionHold is { } hold)
+            return new MembershipStep.Wait($"the promotion of {request.NodeName} waits: {hold}");
+
         return learner.Status is null ? NotAnswering(learner, request, clock, limits) : Answering(view, learner, request, clock, limits);
     }
 

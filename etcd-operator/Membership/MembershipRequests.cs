@@ -14,6 +14,9 @@ public sealed record MembershipRequests(IReadOnlyList<JoinOrLeaveRequest> Nodes,
     /// </summary>
     public bool MayLackNodes { get; init; }
 
+    /// <summary>Why the learner must not get a vote now, although it has caught up; null if it may.</summary>
+    public string? PromotionHold { get; init; }
+
     /// <summary>The etcd release that every node should run; null while that is unknown.</summary>
     public ReleaseVersion? Release { get; init; }
 

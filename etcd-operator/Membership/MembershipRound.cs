@@ -107,8 +107,11 @@ internal sealed class MembershipRound(
             step = MembershipPlanner.Next(view, requests, clock, limits);
         }
 
-        var claim = MemberRemovalPlanner.ClaimOf(step, view);
         var facts = DisruptionApiInputs.Of(controlPlane, nodes, time.GetUtcNow());
+        if (step is MembershipStep.Promote(_, var learner) && await PromotionHoldAsync(learner, view, facts, cancellationToken) is { } hold)
+            step = MembershipPlanner.Next(view, requests with { PromotionHold = hold }, clock, limits);
+
+        var claim = MemberRemovalPlanner.ClaimOf(step, view);
         if (claim is not null && await _gate.AskAsync(claim, view.ClientUrls, facts, cancellationToken) is { IsAllowed: false } refusal)
             step = new MembershipStep.Wait($"the removal of {claim.Node} waits: {refusal.Reason}");
 
@@ -129,6 +132,20 @@ internal sealed class MembershipRound(
             default:
                 return isPromotion ? MembershipReconcileResult.Pending : await DoAsync(view, step, claim, controlPlane, cancellationToken);
         }
+    }
+
+    private async Task<string?> PromotionHoldAsync(
+        string learner,
+        ClusterView view,
+        DisruptionApiInputs facts,
+        CancellationToken cancellationToken
+    )
+    {
+        // Under an alarm, etcd may refuse reads, and nobody can confirm a grant.
+        var reading = await _gate.ReadAsync(view.Leader!.Info.ClientUrls, cancellationToken);
+        return reading.Problem is { } problem && view.Alarms.Count == 0 ? $"the grant can't be read: {problem}"
+            : DisruptionGate.MayGoDown(reading.Record, facts, learner) ? "its machine may be about to reboot"
+            : null;
     }
 
     private async Task<bool> MayLackNodesAsync(CancellationToken cancellationToken)

@@ -37,6 +37,15 @@ public sealed class MembershipPlannerTests
                 new MembershipStep.Promote(2, "cp2")
             },
             {
+                "learner in sync, but held",
+                Of(Voter(1), Learner(2, 4_000)),
+                Requests(Stays(1), Joins(2)) with
+                {
+                    PromotionHold = "a reboot",
+                },
+                Wait("the promotion of cp2 waits: a reboot")
+            },
+            {
                 "learner in sync, too few voters",
                 Of(Voter(1), Voter(2), DeadVoter(3), DeadVoter(4), Learner(5, 5_000)),
                 Requests(Joins(5)),

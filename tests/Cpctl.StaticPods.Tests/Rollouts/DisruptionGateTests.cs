@@ -37,4 +37,19 @@ public sealed class DisruptionGateTests
             Assert.True(DisruptionGate.Decide(free with { Record = record.Without(holder) }, next).IsAllowed);
         });
     }
+
+    [Theory]
+    [InlineData(DisruptionKinds.Reboot, "cp2", 0, false, true)]
+    [InlineData(DisruptionKinds.MachineTrial, "cp2", 3, true, true)]
+    [InlineData(DisruptionKinds.Reboot, "cp2", 3, false, false)] // It is back, and keeps the grant until it votes.
+    [InlineData(DisruptionKinds.Reboot, "cp1", 0, true, false)]
+    [InlineData(DisruptionKinds.Rollout, "cp2", 0, true, false)]
+    public void MayGoDown_OnlyBeforeItsOwnRebootOrInAShutdown(string operation, string node, int renewals, bool isConfirmed, bool expected)
+    {
+        var holder = DisruptionQueueEntry.Of(new(node, operation, "1"), default) with { Renewals = renewals, IsConfirmed = isConfirmed };
+        var record = new DisruptionGateState { Holder = holder };
+
+        Assert.Equal(expected, DisruptionGate.MayGoDown(record, DisruptionApiInputs.None, "cp2"));
+        Assert.True(DisruptionGate.MayGoDown(record, DisruptionApiInputs.None with { ShuttingDown = ["cp2"] }, "cp2"));
+    }
 }
