@@ -14,6 +14,8 @@ internal sealed class Machine(World world, string name, IPAddress address)
 
     public Action<SimulatedProcess>? Started { get; set; }
 
+    public Action? PortOpened { get; set; }
+
     /// <summary>Runs systemctl with these arguments.</summary>
     public Func<IReadOnlyList<string>, (int ExitCode, string Output)> Systemctl { get; set; } = _ => (1, "systemd is not running");
 

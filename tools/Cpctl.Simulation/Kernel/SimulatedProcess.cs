@@ -75,7 +75,12 @@ internal sealed class SimulatedProcess(Machine machine, string name, string link
 
     /// <summary>Opens a port until the process ends or calls <see cref="Close"/>.</summary>
     /// <returns>False if the port is in use.</returns>
-    public bool TryListen(int port, Server server) => IsAlive && Machine.Ports.TryAdd(port, new Listener(this, server));
+    public bool TryListen(int port, Server server)
+    {
+        var isOpen = IsAlive && Machine.Ports.TryAdd(port, new Listener(this, server));
+        Machine.PortOpened?.Invoke();
+        return isOpen;
+    }
 
     public void Close(int port)
     {

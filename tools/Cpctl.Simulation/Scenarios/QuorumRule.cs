@@ -51,6 +51,9 @@ internal sealed class QuorumRule(Truth truth, Faults faults, Aim aim)
             See(member);
     }
 
+    /// <summary>Call this when a port opens, or a member that joins, is promoted and stops between two checks is missed.</summary>
+    public void SeeLearners() => truth.EtcdCluster.Members.Where(member => member.IsLearner).ToList().ForEach(See);
+
     private static string Names(IEnumerable<MemberEntry> members) => string.Join(' ', members.Select(member => member.Machine));
 
     private void See(MemberEntry member)
@@ -79,10 +82,14 @@ internal sealed class QuorumRule(Truth truth, Faults faults, Aim aim)
     private void Ended(MemberEntry member, Sighting seen, SimulatedProcess process)
     {
         var voters = member.Cluster.Voters.ToList();
-        if (faults.HasStruck(process) || !voters.Contains(member) || truth.Now - seen.Healthy > JustNow)
+        if (faults.HasStruck(process) || truth.Now - seen.Healthy > JustNow)
             return;
 
+        // A learner may be promoted after its end.
         seen.IsStopped = true;
+        if (!voters.Contains(member))
+            return;
+
         aim.Announce(Aim.EtcdStop, process.Machine);
         if (voters.Count == 1 || (voters.Count == 2 && truth.ControlPlane.Spec.Rollout.AllowOutage))
         {

@@ -70,6 +70,11 @@ internal sealed class Rules(Truth truth, Faults faults, Aim aim)
         var runtime = machine.Part<Runtime>();
         machine.Started += process => aim.Announce(process.Name, machine);
         machine.Booted += faults.KeepOff;
+        machine.PortOpened += () =>
+        {
+            if (IsInstalled)
+                Quorum.SeeLearners();
+        };
         runtime.Started += container =>
         {
             Proof.Started(machine, container);
