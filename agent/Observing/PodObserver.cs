@@ -13,20 +13,27 @@ internal sealed class PodObserver(ICri cri, string nodeName)
 {
     private static readonly string[] Namespaces = ["kube-system", WellKnownNames.SystemNamespace];
 
+    /// <summary>The running containers, in the order of first sight. Their times mislead once the clock is set back.</summary>
+    private List<string> _started = [];
+
     /// <summary>Every cpctl pod that the runtime has a record of. A static pod's name ends with the node's name.</summary>
     public async Task<IReadOnlyList<RuntimePod>> ObserveAsync(CancellationToken cancellationToken)
     {
         var sandboxes = await cri.ListSandboxesAsync(null, cancellationToken);
-        var containers = (await cri.ListContainersAsync(null, null, cancellationToken)).ToLookup(
-            container => container.SandboxId,
-            StringComparer.Ordinal
-        );
+        var all = await cri.ListContainersAsync(null, null, cancellationToken);
+        var containers = all.ToLookup(container => container.SandboxId, StringComparer.Ordinal);
+        List<string> running =
+        [
+            .. all.Where(one => one.State == CriContainerState.Running).OrderBy(one => one.CreatedAt).Select(one => one.Id),
+        ];
+        var started = _started = [.. _started.Intersect(running, StringComparer.Ordinal).Union(running, StringComparer.Ordinal)];
         return
         [
             .. sandboxes
                 .Where(sandbox => Namespaces.Contains(sandbox.Namespace, StringComparer.Ordinal) && IsOurs(sandbox.Name))
                 .GroupBy(sandbox => (Name: BareName(sandbox.Name), Revision: RevisionOf(sandbox)))
-                .Select(pod => ToRun(pod.Key.Name, pod.Key.Revision, pod, pod.SelectMany(sandbox => containers[sandbox.Id]))),
+                .Select(pod => ToRun(pod.Key.Name, pod.Key.Revision, pod, pod.SelectMany(sandbox => containers[sandbox.Id])))
+                .Select(run => run.IsRunning ? run with { StartOrder = started.IndexOf(run.ContainerId!) } : run),
         ];
     }
 

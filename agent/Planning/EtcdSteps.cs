@@ -248,11 +248,11 @@ internal static class EtcdSteps
         : EtcdFailoverSteps.Open(node);
 
     /// <summary>
-    /// The name of the etcd pod that holds etcd's ports and data directory. If two are running, it is the older pod; the newer pod waits
-    /// for it to exit.
+    /// The name of the etcd pod that holds etcd's ports and data directory. If two are running, it is the one that started first; the
+    /// other waits for it to exit.
     /// </summary>
     public static string? OwnerOf(NodeObservation node) =>
-        node.LiveRunsOf(ComponentNames.Etcd).Where(run => run.IsRunning).MinBy(run => run.RunningSince)?.PodName;
+        node.LiveRunsOf(ComponentNames.Etcd).Where(run => run.IsRunning).MinBy(run => run.StartOrder)?.PodName;
 
     private static ApplyStep.Wait? Settling(NodeObservation node, DesiredStaticPod pod)
     {

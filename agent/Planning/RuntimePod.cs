@@ -21,6 +21,9 @@ internal sealed record RuntimePod(
     /// <summary>The UID of the pod whose container runs; null when none runs.</summary>
     public string? Uid { get; init; }
 
+    /// <summary>How many of the node's running containers started before this pod's.</summary>
+    public int StartOrder { get; init; }
+
     public bool IsRunning => RunningSince is not null;
 }
 

@@ -200,7 +200,7 @@ internal static class Observations
     public static IEnumerable<RuntimePod> PodsWithout(string podName) => Settled.Pods.Where(run => run.PodName != podName);
 
     public static RuntimePod Run(string name, long revision, int since) =>
-        new(name, revision, DateTimeOffset.UnixEpoch.AddSeconds(since), true, "c-" + name, 0, null);
+        new(name, revision, DateTimeOffset.UnixEpoch.AddSeconds(since), true, "c-" + name, 0, null) { StartOrder = since };
 
     public static string Text(string name, int slot) => $"{name} --secure-port={slot}";
 
