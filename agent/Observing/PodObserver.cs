@@ -22,11 +22,9 @@ internal sealed class PodObserver(ICri cri, string nodeName)
         var sandboxes = await cri.ListSandboxesAsync(null, cancellationToken);
         var all = await cri.ListContainersAsync(null, null, cancellationToken);
         var containers = all.ToLookup(container => container.SandboxId, StringComparer.Ordinal);
-        List<string> running =
-        [
-            .. all.Where(one => one.State == CriContainerState.Running).OrderBy(one => one.CreatedAt).Select(one => one.Id),
-        ];
-        var started = _started = [.. _started.Intersect(running, StringComparer.Ordinal).Union(running, StringComparer.Ordinal)];
+        var running = all.Where(one => one.State == CriContainerState.Running).OrderBy(one => one.CreatedAt).Select(one => one.Id);
+        var live = all.Where(one => one.State != CriContainerState.Exited).Select(one => one.Id);
+        var started = _started = [.. _started.Intersect(live, StringComparer.Ordinal).Union(running, StringComparer.Ordinal)];
         return
         [
             .. sandboxes
