@@ -22,17 +22,16 @@ internal sealed class EtcdExitCauseReader(NodePaths paths, ICri cri, TimeProvide
     {
         // Ignore containers older than membership.json: they ran with an earlier version of that file, so their exits are outdated.
         var written = File.GetLastWriteTimeUtc(paths.MembershipFile);
-        var run = pods.Where(pod =>
-                ManifestFile.ComponentOf(pod.PodName) == ComponentNames.Etcd
-                && pod.LastExit is { } last
-                && last.CreatedAt.UtcDateTime > written
-            )
-            .MaxBy(pod => pod.LastExit!.CreatedAt);
+        var runs = pods.Where(pod => ManifestFile.ComponentOf(pod.PodName) == ComponentNames.Etcd).ToList();
+        var run = runs.Where(pod => pod.LastExit?.CreatedAt.UtcDateTime > written).MaxBy(pod => pod.LastExit!.CreatedAt);
         if (run is null || await cri.TryGetContainerAsync(run.LastExit!.ContainerId, cancellationToken) is not { } exit)
             return EtcdExitDiagnosis.Good;
 
         return exit.ExitCode switch
         {
+            // The launcher refuses at once. While a later container runs, the data may be back, as when its disk was mounted late.
+            (int)LaunchExitCode.ForeignData or (int)LaunchExitCode.LostData when runs.Exists(pod => pod.IsRunning) =>
+                EtcdExitDiagnosis.Good,
             (int)LaunchExitCode.ForeignData => new(EtcdStartRefusal.ForeignData),
             (int)LaunchExitCode.LostData => new(EtcdStartRefusal.LostData),
             0 => EtcdExitDiagnosis.Good,

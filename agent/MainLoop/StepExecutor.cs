@@ -112,6 +112,10 @@ internal sealed class StepExecutor(
                 break;
             case ApplyStep.ArchiveEtcd(var identity, _):
                 ControlPlane.Etcd.Archive(identity);
+
+                // Their exits were about the archived data, and would seem current if the clock is set back.
+                foreach (var run in node.Pods.Where(run => ManifestFile.ComponentOf(run.PodName) == ComponentNames.Etcd))
+                    await exited.ForgetAsync(run.PodName, cancellationToken);
                 break;
             case ApplyStep.MoveLeadership:
                 await ControlPlane.Etcd.MoveLeadershipAsync(cancellationToken);

@@ -1,6 +1,7 @@
 using Cpctl.Agent.Planning;
 using Cpctl.Agent.Slots;
 using Cpctl.Agent.Tests.Simulated;
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Status;
 using Cpctl.NodeLocal.Tests;
 using Cpctl.StaticPods.Rendering;
@@ -233,6 +234,8 @@ public sealed class ApplySimulationTests : IDisposable
         Assert.Equal((0, AgentPhases.Degraded), (etcd.Archived, _node.Report!.Node.Status!.Phase));
 
         etcd.HasQuorum = true;
+        await _node.UntilAsync(() => etcd.Archived == 1);
+        Assert.DoesNotContain(_node.Node.Pods, pod => pod.Component == ComponentNames.Etcd);
         await _node.ConvergeAsync();
 
         Assert.Equal((1, EtcdMemberListState.Voter), (etcd.Archived, etcd.Listed));
