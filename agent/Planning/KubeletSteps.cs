@@ -76,11 +76,17 @@ internal static class KubeletSteps
     /// hash a manifest to another UID, as 1.33 and 1.34 do, and would then kill the running pod as an orphan within a second.
     /// </summary>
     public static IEnumerable<(string PodName, string Uid)> UidsToPin(NodeObservation node) =>
-        node.Target.KubeletBinary is { } wanted && ReleaseVersion.TryParse(node.StartedKubelet?.Version)?.Minor != wanted.Version.Minor
+        MayChangeMinor(node)
             ? node
                 .Pods.Where(run => run.Uid is { Length: > 0 } && node.Manifest(run.PodName)?.Component is not null)
                 .Select(run => (run.PodName, run.Uid!))
             : [];
+
+    /// <summary>The version of the machine's own kubelet is unknown while one from an image runs.</summary>
+    private static bool MayChangeMinor(NodeObservation node) =>
+        node.Target.KubeletBinary is { } wanted
+            ? ReleaseVersion.TryParse(node.StartedKubelet?.Version)?.Minor != wanted.Version.Minor
+            : node.StartedKubelet is { } started && KubeletBinary.IsExtracted(started.Path);
 
     private static IEnumerable<DesiredStaticPod> UnprovedPods(NodeObservation node) =>
         node.Target.Pods.Where(pod =>

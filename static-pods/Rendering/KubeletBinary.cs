@@ -26,6 +26,10 @@ public sealed record KubeletBinary(string Image, ReleaseVersion Version)
     /// <summary>The lines to add to the kubelet's environment file.</summary>
     public string Lines => $"CPCTL_KUBELET=\"{Path}\"\n{Mark}{Image}\n";
 
+    /// <summary>Whether the binary at this path on a node came from an image.</summary>
+    public static bool IsExtracted(string path) =>
+        path.StartsWith(NodeFiles.Paths.KubeletProgramsDirectory + "/", StringComparison.Ordinal);
+
     /// <summary>Describes the kubelet binary of an image; null if there is no image or its tag has no version.</summary>
     public static KubeletBinary? Of(string? image) =>
         image is not null && ImageTag.Version(image) is { } version ? new(image, version) : null;

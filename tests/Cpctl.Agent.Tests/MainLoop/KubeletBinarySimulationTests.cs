@@ -86,6 +86,7 @@ public sealed class KubeletBinarySimulationTests : IDisposable
 
         Assert.Contains("the machine's own kubelet is too old", _node.State.FailureReason, StringComparison.Ordinal);
         Assert.Equal(image, _node.Report!.Node.Status!.Kubelet!.Image);
+        Assert.Contains("\n  uid: ", await File.ReadAllTextAsync(_node.Paths.Manifest("etcd-r1"), Cancellation), StringComparison.Ordinal);
     }
 
     [Theory]
