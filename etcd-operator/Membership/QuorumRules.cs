@@ -32,7 +32,8 @@ public static class QuorumRules
         if (member.IsLearner)
             return GateDecision.Allow($"{member.Info.Display} is a learner and does not vote");
 
-        if (!member.IsHealthy)
+        // A quorum has answered. Unless the healthy voters can have formed it alone, this one still votes, whatever its probe says.
+        if (!member.IsHealthy && view.Voters.Count(voter => voter.IsHealthy) >= view.Quorum)
             return GateDecision.Allow($"{member.Info.Display} is already unhealthy: {member.Problem}");
 
         if (view.SetByHand is [var what, ..])
