@@ -1,5 +1,6 @@
 using Cpctl.Api.Contract.Status;
 using Cpctl.Etcd.Client;
+using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Etcd.Membership;
 
@@ -23,7 +24,7 @@ public static class DisruptionGate
     public static GateDecision Decide(DisruptionInputs state, DisruptionRequest claim)
     {
         if (!NeedsGrant(state, claim))
-            return GateDecision.Allow($"{claim.Node} is already down");
+            return RemovalOfDownMember(state, claim);
 
         var holder = state.Record.Holder?.Claim;
         var holds = claim.Continues(holder);
@@ -101,11 +102,26 @@ public static class DisruptionGate
         );
 
     /// <summary>
-    /// Whether the operation needs permission to disrupt its node. Removing an etcd member that is down needs none: it can only reduce the
-    /// votes that a quorum requires, and nothing may delay the replacement of a lost member.
+    /// Whether the operation needs permission to disrupt its node. Removing an etcd member that is down needs none, because no other work
+    /// may delay the replacement of a lost member.
     /// </summary>
     private static bool NeedsGrant(DisruptionInputs state, DisruptionRequest claim) =>
         claim.Operation != DisruptionKinds.Removal || !state.View.IsLinearizable || claim.MemberIn(state.View) is { IsHealthy: true };
+
+    /// <summary>
+    /// A voter that is down may return in seconds, and its vote is needed if another one is about to go. Its removal waits for that reboot
+    /// if the rest would have no quorum during it.
+    /// </summary>
+    private static GateDecision RemovalOfDownMember(DisruptionInputs state, DisruptionRequest claim)
+    {
+        var member = claim.MemberIn(state.View);
+        var rest = state.View.Voters.Where(voter => voter != member).ToList();
+        var going = rest.FindAll(voter => voter.IsHealthy && MayGoDown(state.Record, state.Facts, voter.Info.Name));
+        var staying = rest.Count(voter => voter.IsHealthy) - going.Count;
+        return member is { IsVoter: true } && going is [var first, ..] && staying < ClusterView.QuorumOf(rest.Count)
+            ? GateDecision.Refuse($"{first.Info.Name} may be about to reboot")
+            : GateDecision.Allow($"{claim.Node} is already down");
+    }
 
     /// <summary>
     /// Whether an etcd member's removal or repair may take the permission to disrupt a node from an agent's operation on the same node.

@@ -79,12 +79,15 @@ public sealed class GateClientTests
     }
 
     [Fact]
-    public async Task Ask_RemovalOfALostMember_NeverWaits_AndLeavesTheHolder()
+    public async Task Ask_RemovalOfALostMember_WaitsOnlyForAnImminentReboot_AndLeavesTheHolder()
     {
         _etcd.View = Rollout.Members(true, true, false);
         _etcd.Grant(Reboot);
+        var removal = new DisruptionRequest("cp3", DisruptionKinds.Removal, "3");
+        Assert.Equal("cp1 may be about to reboot", (await AskAsync(removal)).Reason);
 
-        Assert.True((await AskAsync(new("cp3", DisruptionKinds.Removal, "3"))).IsAllowed);
+        _etcd.Record = _etcd.Record with { Holder = _etcd.Record.Holder!.Renewed(_etcd.Time.GetUtcNow()) };
+        Assert.True((await AskAsync(removal)).IsAllowed);
         Assert.Equal(Reboot, _etcd.Record.Holder!.Claim);
     }
 
