@@ -37,6 +37,9 @@ public sealed record CanaryTracker(
     /// <summary>Whether the change counts as failed if the given node goes offline. A failure that a node reports always counts.</summary>
     public Func<ControlPlaneNode, bool> IsWatched { get; init; } = _ => false;
 
+    /// <summary>Whether a node still tries an earlier change. That may have caused its outage, and be part of this change too.</summary>
+    public Func<string, bool> IsInEarlierTrial { get; init; } = _ => false;
+
     /// <summary>
     /// Whether a canary that leaves during its trial stops the change. It ends the trial, and never reports a failure. If null, only one
     /// that has lost its ControlPlaneNode does.
@@ -97,7 +100,8 @@ public sealed record CanaryTracker(
             var failure = member.Given == Id ? member.Failure : null;
 
             // Skip a node that was down before it got the change, because its outage says nothing about the change.
-            if (failure is null && !(IsWatched(node) && (known is not null || Outage(node) is null)))
+            var counts = known is not null || Outage(node) is null || (starting.Contains(member.Name) && IsInEarlierTrial(member.Name));
+            if (failure is null && !(IsWatched(node) && counts))
                 continue;
             var canary = known ?? Begin(node);
             next.Add(

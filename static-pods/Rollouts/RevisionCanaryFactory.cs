@@ -28,6 +28,7 @@ internal static class RevisionCanaryFactory
         {
             Members = [.. staying.Where(node => !node.IsNew).Select(Member)],
             IsWatched = _ => !isProved,
+            IsInEarlierTrial = name => staying.Exists(node => node.Name == name && node is { Reachable: true, IsCommitted: false }),
             NeedsResult = stored.Count > 0 && !state.Nodes.Select(node => node.LastGood).OfType<long>().Distinct().Any(HasProved),
         };
 
