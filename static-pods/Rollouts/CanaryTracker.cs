@@ -37,7 +37,7 @@ public sealed record CanaryTracker(
     /// <summary>Whether the change counts as failed if the given node goes offline. A failure that a node reports always counts.</summary>
     public Func<ControlPlaneNode, bool> IsWatched { get; init; } = _ => false;
 
-    /// <summary>Whether a node still tries an earlier change. That may have caused its outage, and be part of this change too.</summary>
+    /// <summary>Whether a node has not passed an earlier change, which may have caused its outage and be part of this one.</summary>
     public Func<string, bool> IsInEarlierTrial { get; init; } = _ => false;
 
     /// <summary>

@@ -24,12 +24,14 @@ internal static class RevisionCanaryFactory
         var staying = state.Nodes.Where(node => !node.IsLeaving).ToList();
         var stored = (cluster.Status?.RevisionCanaries ?? []).Where(IsOfLatest).Select(canary => canary with { Id = id }).ToList();
         var isProved = staying.Exists(node => node.LastGood == latest);
+        var isUntried = !state.Nodes.Select(node => node.LastGood).OfType<long>().Distinct().Any(HasProved);
         return new(Name, id, stored, [.. all.Where(node => staying.Exists(one => one.Name == node.Metadata.Name))], all, cluster, now)
         {
             Members = [.. staying.Where(node => !node.IsNew).Select(Member)],
             IsWatched = _ => !isProved,
-            IsInEarlierTrial = name => staying.Exists(node => node.Name == name && node is { Reachable: true, IsCommitted: false }),
-            NeedsResult = stored.Count > 0 && !state.Nodes.Select(node => node.LastGood).OfType<long>().Distinct().Any(HasProved),
+            IsInEarlierTrial = name =>
+                isUntried && staying.Exists(node => node.Name == name && node is { Reachable: true, IsCommitted: false }),
+            NeedsResult = stored.Count > 0 && isUntried,
         };
 
         bool HasProved(long good) =>
