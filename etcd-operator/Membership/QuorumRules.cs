@@ -32,8 +32,8 @@ public static class QuorumRules
         if (member.IsLearner)
             return GateDecision.Allow($"{member.Info.Display} is a learner and does not vote");
 
-        // A quorum has answered. Unless the healthy voters can have formed it alone, this one still votes, whatever its probe says.
-        if (!member.IsHealthy && view.Voters.Count(voter => voter.IsHealthy) >= view.Quorum)
+        // A quorum has answered. Unless the healthy voters can have formed it alone, this one may still vote, whatever its probe says.
+        if (!member.IsHealthy && (allowOutage || view.Voters.Count(voter => voter.IsHealthy) >= view.Quorum))
             return GateDecision.Allow($"{member.Info.Display} is already unhealthy: {member.Problem}");
 
         if (view.SetByHand is [var what, ..])

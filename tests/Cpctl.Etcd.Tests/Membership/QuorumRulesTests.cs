@@ -22,6 +22,7 @@ public sealed class QuorumRulesTests
             { "another of five dead", Of(Voter(1), Voter(2), Voter(3), Voter(4), DeadVoter(5)), false, false, "cp5 is unhealthy" },
             { "it is dead itself", Of(DeadVoter(1), Voter(2, 2), Voter(3, 2)), false, true, "already unhealthy" },
             { "it seems dead, but has voted", Of(DeadVoter(1), Voter(2, 2), DeadVoter(3)), false, false, "cp3 is unhealthy" },
+            { "it seems dead, outage allowed", Of(DeadVoter(1), Voter(2, 2), DeadVoter(3)), true, true, "already unhealthy" },
             { "another voter lags", Of(Voter(1), Voter(2), Voter(3, applied: 3_999)), false, false, "1001 entries behind" },
             { "another voter lags a little", Of(Voter(1), Voter(2), Voter(3, applied: 4_000)), false, true, "up to date" },
             { "learner pending", Of(Voter(1), Voter(2), Voter(3), Learner(4, 5_000)), false, false, "cp4 is a learner" },
