@@ -71,6 +71,10 @@ internal sealed class StatusWatch(IReadOnlyList<Node> nodes, Oracle oracle, Soak
             // A person replaces a member that serves other keys than the majority, and the status says how.
             if (Text(claims).Contains("cpctl etcd repair", StringComparison.Ordinal))
                 await nodes[0].CpctlAsync("etcd", "repair");
+
+            // A good change stops, too, if its canary's object is deleted during the trial.
+            if (Text(claims).Contains("has left the rollout", StringComparison.Ordinal))
+                await nodes[0].CpctlAsync("rollout", "retry");
         }
     }
 
