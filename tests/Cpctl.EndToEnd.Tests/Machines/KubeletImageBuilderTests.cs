@@ -38,7 +38,7 @@ public sealed class KubeletImageBuilderTests(SharedCluster cluster)
             }
 
             await cluster.Edit().PatchAsync(RolloutSteps.Impatient([]), TestContext.Current.CancellationToken);
-            var apiServer = await member.BashAsync("pgrep -x kube-apiserver");
+            var processes = await member.BashAsync("pgrep -x 'etcd|kube-apiserver'");
             await UseAsync($"cpctl.local/kubelet:{next}");
             await AssignAsync(member, Pool);
             await AssignAsync(worker, Pool);
@@ -53,12 +53,15 @@ public sealed class KubeletImageBuilderTests(SharedCluster cluster)
             await UseAsync($"{Broken}:{own}");
             await SaysAsync("KubeletFailed");
             await HaveAsync([member, worker], next);
-            Assert.Equal(apiServer, await member.BashAsync("pgrep -x kube-apiserver"));
+            Assert.Equal(processes, await member.BashAsync("pgrep -x 'etcd|kube-apiserver'"));
 
             await UseAsync($"cpctl.local/kubelet:{next}");
             await SaysAsync("AsExpected");
             await AssignAsync(worker, "--none");
-            await HaveAsync([worker], own);
+            await AssignAsync(member, "--none");
+            await HaveAsync([member, worker], own);
+            await ControlPlaneHealth.IsWholeAsync(cluster.Nodes);
+            Assert.Equal(processes, await member.BashAsync("pgrep -x 'etcd|kube-apiserver'"));
         }
         finally
         {
