@@ -19,7 +19,8 @@ internal static class ProblemRemediationHints
             ConditionReasons.NodeUnobserved => "the log of cpctl-agent on the node shows why",
             ConditionReasons.ClockDiffers or ConditionReasons.CertificateNotYetValid => "compare `timedatectl` on the nodes",
             ConditionReasons.EtcdMemberUnhealthy => "check that its machine is up, and run `cpctl status` there",
-            ConditionReasons.EtcdMemberWithoutNode => "stop it, and the operator removes it",
+            ConditionReasons.EtcdMemberWithoutNode =>
+                "if the CRD was deleted, wait for the objects to return; stop only a member that was added by hand",
             ConditionReasons.EtcdAlarm => "see `cpctl etcd alarms --help`",
             ConditionReasons.CertificateExpired or ConditionReasons.CertificateOverdue => "see `cpctl certs list` and the agent's log",
             ConditionReasons.AuthorityExpiresSoon => "replace it with `cpctl certs rotate`",

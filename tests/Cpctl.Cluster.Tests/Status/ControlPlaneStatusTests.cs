@@ -233,6 +233,7 @@ public sealed class ControlPlaneStatusTests : IAsyncLifetime
         await _cluster.ReconcileStatusAsync();
 
         Assert.Equal("EtcdMemberWithoutNode", Degraded.Reason);
+        Assert.Contains("stop only a member that was added by hand", Degraded.Message, StringComparison.Ordinal);
         Assert.DoesNotContain("bootstrap", Degraded.Message, StringComparison.Ordinal);
     }
 
