@@ -5,6 +5,8 @@ namespace Cpctl.EndToEnd.Tests.Faults;
 /// </summary>
 internal static class ObjectInterventions
 {
+    public const string NodesDeleted = "ControlPlaneNodes deleted with their definition";
+
     private const string Revisions = "kubectl -n cpctl-system get secrets -o name --field-selector type=cpctl.dev/revision";
 
     public static IReadOnlyList<Intervention> All { get; } =
@@ -35,9 +37,7 @@ internal static class ObjectInterventions
         {
             Needs = InterventionNeeds.Operators,
         },
-        Of("ControlPlaneNodes deleted with their definition", _ =>
-            "kubectl delete crd controlplanenodes.cpctl.dev --wait=false --ignore-not-found"
-        ) with
+        Of(NodesDeleted, _ => "kubectl delete crd controlplanenodes.cpctl.dev --wait=false --ignore-not-found") with
         {
             Needs = InterventionNeeds.Operators,
         },

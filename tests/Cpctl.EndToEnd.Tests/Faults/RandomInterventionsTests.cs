@@ -108,7 +108,7 @@ public sealed class RandomInterventionsTests(SharedCluster cluster)
         }
 
         var undone = _summary.Clock.Now;
-        var isWell = await TryAsync("recovery", watch.UntilWellAsync);
+        var isWell = await TryAsync("recovery", () => watch.UntilWellAsync(round.Any(one => one.Name == ObjectInterventions.NodesDeleted)));
         foreach (var (fault, target) in begun.Where(one => one.Fault.CheckAsync is not null))
             await TryAsync(fault.Name, () => fault.CheckAsync!(target));
         Log.Progress.Say(

@@ -50,7 +50,7 @@ internal sealed class StatusWatch(IReadOnlyList<Node> nodes, Oracle oracle, Soak
     }
 
     /// <summary>Polls until all components run, all probes succeed, and `cpctl status` says healthy on every node.</summary>
-    public async Task UntilWellAsync()
+    public async Task UntilWellAsync(bool hasLostNodeObjects)
     {
         var started = summary.Clock.Now;
         var pods = oracle.Pods;
@@ -73,7 +73,7 @@ internal sealed class StatusWatch(IReadOnlyList<Node> nodes, Oracle oracle, Soak
                 await nodes[0].CpctlAsync("etcd", "repair");
 
             // A good change stops, too, if its canary's object is deleted during the trial.
-            if (Text(claims).Contains("has left the rollout", StringComparison.Ordinal))
+            if (hasLostNodeObjects && Text(claims).Contains("has left the rollout", StringComparison.Ordinal))
                 await nodes[0].CpctlAsync("rollout", "retry");
         }
     }
