@@ -118,12 +118,12 @@ internal sealed class MachineServiceCoordinator(
                 report.Status.Phase == MachinePhases.RebootRequired
                     ? await proof.ObjectionBeforeRebootAsync(node, trial, cancellationToken)
                     : await proof.ObjectionAsync(node, trial, cancellationToken);
-            request = request with { Objection = objection, Confirmed = objection is null ? trial : null };
+            request = request with { Objection = objection, ObjectionTrial = trial, Confirmed = objection is null ? trial : null };
         }
         else if (request.Objection is not null || request.Confirmed is not null)
         {
             proof.End();
-            request = request with { Objection = null, Confirmed = report.Trial };
+            request = request with { Objection = null, ObjectionTrial = null, Confirmed = report.Trial };
         }
 
         Write(await FollowAsync(request, spec, node, report.Status, key, cancellationToken), report.Status);

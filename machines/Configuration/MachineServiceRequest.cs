@@ -28,6 +28,11 @@ public sealed record MachineServiceRequest
     /// <summary>Why the agent has not yet confirmed that the node is healthy with the new machine configuration.</summary>
     public string? Objection { get; set; }
 
+    /// <summary>
+    /// The trial that <see cref="Objection"/> is about; a reboot begins another. Agents of earlier releases leave it null.
+    /// </summary>
+    public long? ObjectionTrial { get; set; }
+
     public string? Reboot { get; set; }
 
     /// <summary>When the agent last confirmed that the machine may reboot, by the machine's clock; see <see cref="IsApproved"/>.</summary>

@@ -54,14 +54,14 @@ internal static class MachineStepPlanner
 
         var isConfirmed = request.Confirmed == state.Since.Ticks;
         var isOverdue = !isConfirmed && uptime - state.Since >= request.VerifyTimeout;
+        var objection = request.ObjectionTrial is null || request.ObjectionTrial == state.Since.Ticks ? request.Objection : null;
         return state.Phase switch
         {
             MachinePhases.Applying => new MachineStep.Apply(),
             MachinePhases.Verifying when isConfirmed => new MachineStep.Commit(),
             // Time out while awaiting a reboot too: if the change has cut the node off, no reboot approval or fix can reach it.
             MachinePhases.Verifying or MachinePhases.RebootRequired when isOverdue => new MachineStep.MarkConfigFailed(
-                $"the node was not healthy after {GoDuration.Format(request.VerifyTimeout)}: "
-                    + $"{request.Objection ?? "its agent did not answer"}"
+                $"the node was not healthy after {GoDuration.Format(request.VerifyTimeout)}: {objection ?? "its agent did not answer"}"
             ),
             _ => state.IsSettled() ? new MachineStep.CheckDrift() : new MachineStep.Wait(),
         };

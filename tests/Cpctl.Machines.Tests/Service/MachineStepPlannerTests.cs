@@ -35,6 +35,8 @@ public sealed class MachineStepPlannerTests
                     VerifyTimeout = TimeSpan.FromSeconds(60),
                     Reboot = reboot,
                     Confirmed = confirmed,
+                    Objection = "unwell",
+                    ObjectionTrial = confirmed,
                 },
                 TimeSpan.FromSeconds(uptime)
             )
@@ -48,10 +50,11 @@ public sealed class MachineStepPlannerTests
                 {
                     var (state, request, uptime) = one;
                     var (isConfirmed, isLate) = (request.Confirmed == Since.Ticks, uptime - Since >= request.VerifyTimeout);
+                    var cause = request.ObjectionTrial == 1 ? "its agent did not answer" : "unwell";
                     var isKept = MachineStepPlanner.Next(state, request, "boot", uptime, Now) switch
                     {
                         MachineStep.Commit => state.Phase == Verifying && isConfirmed,
-                        MachineStep.MarkConfigFailed => isLate && !isConfirmed,
+                        MachineStep.MarkConfigFailed(var why) => isLate && !isConfirmed && why.EndsWith(cause, StringComparison.Ordinal),
                         MachineStep.Reboot(var id) => id == "new" && !IsChanging(state.Phase),
                         MachineStep.BeginConfigChange(var next) => next.Id == "b"
                             && state is { Phase: not FallingBack, BootedWithTarget: false },
