@@ -22,7 +22,10 @@ internal static class RevisionCanaryFactory
         var latest = Math.Max(state.Latest, state.HighestReferenced);
         var id = latest.ToString(CultureInfo.InvariantCulture);
         var staying = state.Nodes.Where(node => !node.IsLeaving).ToList();
-        var stored = (cluster.Status?.RevisionCanaries ?? []).Where(IsOfLatest).Select(canary => canary with { Id = id }).ToList();
+        var stored = (cluster.Status?.RevisionCanaries ?? [])
+            .Where(canary => IsOfLatest(canary) && !LeavesWithoutATrial(canary))
+            .Select(canary => canary with { Id = id })
+            .ToList();
         var isProved = staying.Exists(node => node.LastGood == latest);
         var isUntried = !state.Nodes.Select(node => node.LastGood).OfType<long>().Distinct().Any(HasProved);
         return new(Name, id, stored, [.. all.Where(node => staying.Exists(one => one.Name == node.Metadata.Name))], all, cluster, now)
@@ -41,6 +44,10 @@ internal static class RevisionCanaryFactory
             long.TryParse(canary.Id, CultureInfo.InvariantCulture, out var tried)
             && !IsEverywhere(tried)
             && (tried == latest || find(tried) is not { } before || find(latest) is not { } after || IsSameChange(before, after, staying));
+
+        // A canary is stored before its target is set, and its demotion or removal may begin in between.
+        bool LeavesWithoutATrial(CanaryNodeRecord canary) =>
+            !canary.HasLeft && state.Nodes.Any(node => node.Name == canary.Node && node is { IsLeaving: true, IsCommitted: true });
 
         // A failure no longer matters once all remaining nodes run the revision, and it must not block the next revision.
         bool IsEverywhere(long revision) =>

@@ -111,6 +111,19 @@ public sealed class RevisionCanaryTests : CanaryScenario
     }
 
     [Fact]
+    public async Task Revision_FirstNodeIsDemotedBeforeItsTargetIsSet_GoesOn()
+    {
+        await BeginRevisionAsync();
+        Edit("n1", node => (node.Spec.TargetRevision, node.Spec.Leave) = (1, true));
+        await PassRevisionsAsync(1);
+
+        Edit("n1", node => (node.Spec.Role, node.Spec.Leave) = (NodeRoles.Worker, null));
+        await PassRevisionsAsync(60);
+
+        Assert.Equal([3, 1], Targets("n2", "n3"));
+    }
+
+    [Fact]
     public async Task Revision_FailedNodeLeavesAfterAllOthersHaveCommitted_HoldsNoLaterOne()
     {
         await BeginRevisionAsync();
