@@ -59,8 +59,8 @@ internal sealed class MachineHealthCheck(
     }
 
     /// <summary>
-    /// Why the node may not reboot for a new machine configuration yet; null when it may. Pods may be unable to start until after the
-    /// reboot, so the node only has to reach the API.
+    /// Why the agent can't confirm a machine configuration that awaits its reboot; null when it can. Pods may be unable to start until
+    /// after the reboot, so the node only has to reach the API.
     /// </summary>
     public async Task<string?> ObjectionBeforeRebootAsync(NodeObservation node, long trial, CancellationToken cancellationToken) =>
         Unsteady(await ApiProblemAsync(cancellationToken), node, trial);

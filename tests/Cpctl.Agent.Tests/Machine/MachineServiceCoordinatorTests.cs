@@ -64,6 +64,7 @@ public sealed class MachineServiceCoordinatorTests : IDisposable
     {
         Give(MachineSpecs.ConfigurationOf(Plain));
         Assert.Equal((Verifying, true), (await RunAsync(turns: 3), HasProofPod));
+        Assert.Equal(_machine.Report.Trial!.Value, Request!.ObjectionTrial);
 
         _keeper = StartAgent();
         Assert.Equal((Applied, false), (await RunAsync(), HasProofPod));
