@@ -27,25 +27,7 @@ internal static class Product
         "cpctl",
     ];
 
-    public static readonly string[] Folders =
-    [
-        "api",
-        "kube-client",
-        "node-local",
-        "pki",
-        "etcd-operator",
-        "static-pods",
-        "machines",
-        "cluster",
-        "agent",
-        "updates",
-        "bootstrap",
-        "recovery",
-        "adoption",
-        "workstation",
-        "overview",
-        "cli",
-    ];
+    public static string[] Folders => [.. ProductProjects.Select(file => Path.GetRelativePath(Root, file).Split('/')[0])];
 
     public static IReadOnlyList<Assembly> Assemblies { get; } = [.. Names.Select(Assembly.Load)];
 

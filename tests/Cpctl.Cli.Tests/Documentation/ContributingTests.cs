@@ -9,28 +9,6 @@ namespace Cpctl.Cli.Tests.Documentation;
 public sealed partial class ContributingTests
 {
     private const string Guide = "CONTRIBUTING.md";
-    private static readonly string[] Folders =
-    [
-        "api",
-        "kube-client",
-        "node-local",
-        "pki",
-        "etcd-operator",
-        "static-pods",
-        "machines",
-        "cluster",
-        "agent",
-        "updates",
-        "bootstrap",
-        "recovery",
-        "adoption",
-        "workstation",
-        "overview",
-        "cli",
-        "tests",
-        "tools",
-        "docs",
-    ];
     private static readonly string[] Built = ["bin", "obj", "artifacts", "node_modules"];
 
     [Theory]
@@ -123,8 +101,10 @@ public sealed partial class ContributingTests
     }
 
     private static IEnumerable<string> Files() =>
-        Folders
-            .SelectMany(folder => Directory.EnumerateFiles(Repository.PathOf(folder), "*", SearchOption.AllDirectories))
+        new DirectoryInfo(Repository.Root)
+            .EnumerateDirectories()
+            .Where(folder => !folder.Name.StartsWith('.') && !Built.Contains(folder.Name))
+            .SelectMany(folder => Directory.EnumerateFiles(folder.FullName, "*", SearchOption.AllDirectories))
             .Select(file => Path.GetRelativePath(Repository.Root, file))
             .Where(file =>
                 !file.Split('/').Intersect(Built).Any()
