@@ -6,6 +6,7 @@ namespace Cpctl.Simulation.Tests;
 
 /// <summary>The simulation runs as a child process, because it needs a thread pool with one thread.</summary>
 [Trait("Category", "Unit")]
+[TestMethodOrderer<ThousandFaultsLast>]
 public sealed class SimulationTests
 {
     /// <summary>
@@ -41,12 +42,12 @@ public sealed class SimulationTests
     [InlineData("story seed=1\n1 expect what=RevisionFialed")]
     public void Story_WithAWrongLine_IsRefused(string text) => Assert.Throws<FormatException>(() => Story.Parse(text));
 
-    /// <summary>Seed 5 runs first in one process and last in the other, and must take the same course.</summary>
+    /// <summary>Seed 10 runs first in one process and last in the other, and must take the same course.</summary>
     [Fact]
     [Trait("Category", "Long")]
     public async Task FixedSeeds_ThroughAThousandFaults_BreakNoRuleAndRepeat()
     {
-        var outputs = await Task.WhenAll(PassAsync("--seeds", "5,9,21,7"), PassAsync("--seeds", "12,15,10,5"));
+        var outputs = await Task.WhenAll(PassAsync("--seeds", "10,12"), PassAsync("--seeds", "9,10"));
 
         var runs = outputs
             .SelectMany(output => output.Split('\n'))
@@ -58,6 +59,11 @@ public sealed class SimulationTests
         Assert.Equal(runs.Count - 1, runs.Distinct().Count());
         Assert.InRange(runs.Skip(1).Sum(run => run.Faults), 1000, int.MaxValue);
     }
+
+    /// <summary>These stories have few faults, so their work can end.</summary>
+    [Fact]
+    [Trait("Category", "Long")]
+    public Task FixedSeeds_OfCalmStories_BreakNoRule() => PassWhenIdleAsync("--seeds", "5,7,15,21");
 
     [Fact]
     [Trait("Category", "Long")]

@@ -20,9 +20,6 @@ internal sealed class TestRun(bool quick, bool full, bool soak, Progress progres
     /// <summary>Its long tests have their own clock, so they can use what the tests on nodes leave.</summary>
     private const string Simulation = "Cpctl.Simulation.Tests";
 
-    /// <summary>How many successive looks at the processors must find spare time before the simulation begins.</summary>
-    private const int IdleLooks = 3;
-
     /// <summary>The number of CPU-bound programs that run in parallel: one for each core of the reference machine.</summary>
     private const int ComputingAtOnce = 2;
 
@@ -52,7 +49,7 @@ internal sealed class TestRun(bool quick, bool full, bool soak, Progress progres
         var last = Program(EndToEnd);
         last.BeforeRerun = () => RunHistory.Keep(Evidence, began);
         var onNodes = EndingOthersAsync(RunAsync(last, await endToEnd, ending.Token), ending);
-        var simulation = EndingOthersAsync(SimulateAsync(onNodes, environment, ending.Token), ending);
+        var simulation = EndingOthersAsync(RunAsync(Program(Simulation), environment, ending.Token), ending);
         await Task.WhenAll(onNodes, simulation);
         RunHistory.Keep(Evidence, began);
         return RunReport.Print([.. await computing, await waiting, await simulation, await onNodes]);
@@ -81,20 +78,6 @@ internal sealed class TestRun(bool quick, bool full, bool soak, Progress progres
         var names = Projects().Except([EndToEnd, Waiting, Simulation], StringComparer.Ordinal);
         await Parallel.ForEachAsync(names, options, async (name, token) => ended.Add(await RunAsync(Program(name), environment, token)));
         return [.. ended.OrderBy(one => one.Program.Name, StringComparer.Ordinal)];
-    }
-
-    /// <summary>Waits for spare CPU, because on busy processors the simulation delays other programs even at the lowest priority.</summary>
-    private async Task<EndedProgram> SimulateAsync(
-        Task onNodes,
-        Dictionary<string, string> environment,
-        CancellationToken cancellationToken
-    )
-    {
-        var idle = 0;
-        while (!quick && idle < IdleLooks && !onNodes.IsCompleted)
-            idle = await Lanes.HasSpareCoresAsync(cancellationToken) ? idle + 1 : 0;
-
-        return await RunAsync(Program(Simulation), environment, cancellationToken);
     }
 
     private static async Task<EndedProgram> RunAsync(
