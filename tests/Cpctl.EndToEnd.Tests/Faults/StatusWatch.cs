@@ -61,6 +61,9 @@ internal sealed class StatusWatch(IReadOnlyList<Node> nodes, Oracle oracle, Soak
             problem ??= claims.All(claim => claim.IsWell) ? null : "the status is not healthy, or a rollout is under way";
             problem ??= oracle.Pods > pods ? null : "the oracle has not run a pod yet";
             problem ??= await Eventually.AskAsync(ObjectProblemAsync);
+
+            // A restart waits behind the rollouts of a rotation, which follow each other for longer than a round may take.
+            problem ??= claims.Any(claim => claim.Rotates) ? null : await RestartProblemAsync(nodes[0]);
             if (problem is null)
                 return;
             Assert.True(
@@ -77,6 +80,14 @@ internal sealed class StatusWatch(IReadOnlyList<Node> nodes, Oracle oracle, Soak
                 await nodes[0].CpctlAsync("rollout", "retry");
         }
     }
+
+    /// <summary>Checks that no requested restart is due. Returns the problem, or null.</summary>
+    public static Task<string?> RestartProblemAsync(Node node) =>
+        Eventually.AskAsync(async () =>
+            (await node.ListAsync("controlplanenodes")).FirstOrDefault(AwaitsRestart) is { } restarting
+                ? $"{restarting["metadata"]!["name"]} has not restarted as asked"
+                : null
+        );
 
     private static Task PauseAsync() => Task.Delay(Pause, TimeProvider.System, TestContext.Current.CancellationToken);
 
@@ -130,15 +141,13 @@ internal sealed class StatusWatch(IReadOnlyList<Node> nodes, Oracle oracle, Soak
             return null;
         });
 
-    /// <summary>Checks that cpctl's API objects exist, no node is cordoned and no restart is due. Returns the problem, or null.</summary>
+    /// <summary>Checks that cpctl's API objects exist and no node is cordoned. Returns the problem, or null.</summary>
     private async Task<string?> ObjectProblemAsync()
     {
         foreach (var definition in new[] { "controlplanes", "controlplanenodes", "etcdbackups" })
             await nodes[0].GetAsync("customresourcedefinitions", $"{definition}.cpctl.dev");
         if ((await nodes[0].ListAsync("nodes")).FirstOrDefault(node => (bool?)node["spec"]?["unschedulable"] == true) is { } cordoned)
             return $"{cordoned["metadata"]!["name"]} is cordoned";
-        if ((await nodes[0].ListAsync("controlplanenodes")).FirstOrDefault(AwaitsRestart) is { } restarting)
-            return $"{restarting["metadata"]!["name"]} has not restarted as asked";
         var signers = await nodes[0].GetAsync("secrets", "signers", "cpctl-system");
         if (nodes.FirstOrDefault(node => signers["data"]?[node.Name] is null) is { } unsealed)
             return $"the signers are not sealed to {unsealed.Name}";
