@@ -15,6 +15,9 @@ internal sealed class PartsRun(int? minutes, IReadOnlyList<string> only, int lan
 {
     private const string ResultsFile = "tests/long-tests.json";
 
+    /// <summary>The class that runs alone: it limits how long Services may lag, and kube-proxy is the first to starve of CPU.</summary>
+    private const string Soak = "Cpctl.EndToEnd.Tests.Faults.RandomInterventionsTests";
+
     private static readonly string[] LongTests = ["--filter-trait", "Category=Full", "--filter-trait", "Category=Soak"];
 
     private readonly PartResults _results = new(Path.Combine(DevPaths.Repository, ResultsFile));
@@ -47,12 +50,15 @@ internal sealed class PartsRun(int? minutes, IReadOnlyList<string> only, int lan
         var chosen = only.DefaultIfEmpty("").SelectMany(name => programs.Keys.Where(part => part.Contains(name, StringComparison.Ordinal)));
         var due = _results.Due(commit, chosen.Distinct(StringComparer.Ordinal));
         progress.Say($"{due.Count} classes are due; logs: {Evidence}");
-        await new Lanes(lanes, Lanes.HasSpareCoresAsync).RunAsync(
-            due.TakeWhile(_ => minutes is null || progress.Elapsed.TotalMinutes < minutes),
-            (part, lane) =>
-                RunAsync(programs[part], part, commit, new(environment) { [TestClusters.LaneVariable] = $"{lane}" }, cancellationToken),
-            cancellationToken
-        );
+        foreach (var group in due.GroupBy(part => part == Soak))
+        {
+            await new Lanes(lanes, Lanes.HasSpareCoresAsync).RunAsync(
+                group.TakeWhile(_ => minutes is null || progress.Elapsed.TotalMinutes < minutes),
+                (part, lane) =>
+                    RunAsync(programs[part], part, commit, new(environment) { [TestClusters.LaneVariable] = $"{lane}" }, cancellationToken),
+                cancellationToken
+            );
+        }
 
         return Report(commit, [.. programs.Keys]);
     }
