@@ -3,7 +3,7 @@ using Xunit.v3;
 
 namespace Cpctl.Simulation.Tests;
 
-/// <summary>The thousand faults have a goal for their time, so they compete with the tests on nodes, which are busiest at first.</summary>
+/// <summary>The thousand faults do not run at the lowest priority, so they wait until the busiest tests on nodes are over.</summary>
 public sealed class ThousandFaultsLast : ITestMethodOrderer
 {
     private const string Last = nameof(SimulationTests.FixedSeeds_ThroughAThousandFaults_BreakNoRuleAndRepeat);
