@@ -50,12 +50,10 @@ public sealed class RandomInterventionsTests(SharedCluster cluster)
 
         await TryAsync("the rotations", () => Eviction.EverythingIsRotatedAsync(cluster.Nodes[0]));
 
-        // A round counts as recovered while a rotation runs, so one that hangs, or a restart behind it, shows only here.
+        // A round counts as recovered while a rotation runs, so one that hangs shows only here.
         await TryAsync("the end", () =>
-            Eventually.HoldsAsync("no rotation, rollout or restart is left", SettleLimit, async () =>
-                await StatusClaim.OfAsync(cluster.Nodes[0]) is { IsComplete: true, Rotates: false }
-                    ? await StatusWatch.RestartProblemAsync(cluster.Nodes[0])
-                    : "one is under way"
+            Eventually.HoldsAsync("no rotation or rollout is left", SettleLimit, async () =>
+                await StatusClaim.OfAsync(cluster.Nodes[0]) is { IsComplete: true, Rotates: false } ? null : "one is under way"
             )
         );
         foreach (var line in _summary.Lines())

@@ -11,6 +11,10 @@ namespace Cpctl.EndToEnd.Tests.Faults;
 internal sealed class StatusWatch(IReadOnlyList<Node> nodes, Oracle oracle, SoakSummary summary)
 {
     private static readonly TimeSpan Recovers = TimeSpan.FromMinutes(7);
+
+    /// <summary>A requested restart waits behind the rollouts of a rotation, which follow each other.</summary>
+    private static readonly TimeSpan RestartsInARotation = TimeSpan.FromMinutes(30);
+
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(3);
 
     private string? _logged;
@@ -53,7 +57,7 @@ internal sealed class StatusWatch(IReadOnlyList<Node> nodes, Oracle oracle, Soak
     public async Task UntilWellAsync(bool hasLostNodeObjects)
     {
         var started = summary.Clock.Now;
-        var pods = oracle.Pods;
+        var (pods, limit) = (oracle.Pods, Recovers);
         while (true)
         {
             await PauseAsync();
@@ -61,14 +65,14 @@ internal sealed class StatusWatch(IReadOnlyList<Node> nodes, Oracle oracle, Soak
             problem ??= claims.All(claim => claim.IsWell) ? null : "the status is not healthy, or a rollout is under way";
             problem ??= oracle.Pods > pods ? null : "the oracle has not run a pod yet";
             problem ??= await Eventually.AskAsync(ObjectProblemAsync);
-
-            // A restart waits behind the rollouts of a rotation, which follow each other for longer than a round may take.
-            problem ??= claims.Any(claim => claim.Rotates) ? null : await RestartProblemAsync(nodes[0]);
+            if (problem is null && claims.Any(claim => claim.Rotates))
+                limit = RestartsInARotation;
+            problem ??= await Eventually.AskAsync(RestartProblemAsync);
             if (problem is null)
                 return;
             Assert.True(
-                summary.Clock.Now - started < Recovers,
-                $"not well again within {Recovers.TotalMinutes} minutes: {problem}; the status: {Text(claims)}"
+                summary.Clock.Now - started < limit,
+                $"not well again within {limit.TotalMinutes} minutes: {problem}; the status: {Text(claims)}"
             );
 
             // A person replaces a member that serves other keys than the majority, and the status says how.
@@ -80,14 +84,6 @@ internal sealed class StatusWatch(IReadOnlyList<Node> nodes, Oracle oracle, Soak
                 await nodes[0].CpctlAsync("rollout", "retry");
         }
     }
-
-    /// <summary>Checks that no requested restart is due. Returns the problem, or null.</summary>
-    public static Task<string?> RestartProblemAsync(Node node) =>
-        Eventually.AskAsync(async () =>
-            (await node.ListAsync("controlplanenodes")).FirstOrDefault(AwaitsRestart) is { } restarting
-                ? $"{restarting["metadata"]!["name"]} has not restarted as asked"
-                : null
-        );
 
     private static Task PauseAsync() => Task.Delay(Pause, TimeProvider.System, TestContext.Current.CancellationToken);
 
@@ -140,6 +136,12 @@ internal sealed class StatusWatch(IReadOnlyList<Node> nodes, Oracle oracle, Soak
 
             return null;
         });
+
+    /// <summary>Checks that no requested restart is due. Returns the problem, or null.</summary>
+    private async Task<string?> RestartProblemAsync() =>
+        (await nodes[0].ListAsync("controlplanenodes")).FirstOrDefault(AwaitsRestart) is { } restarting
+            ? $"{restarting["metadata"]!["name"]} has not restarted as asked"
+            : null;
 
     /// <summary>Checks that cpctl's API objects exist and no node is cordoned. Returns the problem, or null.</summary>
     private async Task<string?> ObjectProblemAsync()
