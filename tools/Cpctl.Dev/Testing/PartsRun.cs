@@ -47,6 +47,8 @@ internal sealed class PartsRun(int? minutes, IReadOnlyList<string> only, int lan
                 programs[part] = program;
         }
 
+        if (!programs.ContainsKey(Soak))
+            throw new InvalidOperationException($"{Soak} must run alone, but no test program lists it. Correct its name in PartsRun.");
         var chosen = only.DefaultIfEmpty("").SelectMany(name => programs.Keys.Where(part => part.Contains(name, StringComparison.Ordinal)));
         var due = _results.Due(commit, chosen.Distinct(StringComparer.Ordinal));
         progress.Say($"{due.Count} classes are due; logs: {Evidence}");
