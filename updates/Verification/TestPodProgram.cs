@@ -35,6 +35,9 @@ public static class TestPodProgram
     /// <summary>The timeout of the first attempts, during which a new Service usually gets its rules.</summary>
     private static readonly TimeSpan EarlyTry = TimeSpan.FromMilliseconds(200);
 
+    /// <summary>The longest that the first attempts last. Between distant nodes, none of them succeeds.</summary>
+    private static readonly TimeSpan EarlyLimit = TimeSpan.FromSeconds(3);
+
     /// <param name="arguments">What follows "verify-pod".</param>
     /// <param name="output">Standard output: the pod's log, or what exec returns.</param>
     /// <returns>The exit code: 0 if every target was probed, whatever the results.</returns>
@@ -120,7 +123,7 @@ public static class TestPodProgram
         string? problem = null;
         while (true)
         {
-            var oneTry = time.GetElapsedTime(started) < limit / 10 ? EarlyTry : OneTry;
+            var oneTry = TimeoutOfTry(time.GetElapsedTime(started), limit);
             using var timeout = new CancellationTokenSource(target.Kind == ProbeKind.Resolve ? limit : oneTry, time);
             using var attempt = CancellationTokenSource.CreateLinkedTokenSource(timer.Token, timeout.Token);
             try
@@ -148,6 +151,9 @@ public static class TestPodProgram
         problem ??= $"no answer within {limit.TotalSeconds} s";
         return new ProbeResult(target.ToString(), time.GetElapsedTime(started).TotalMilliseconds, problem);
     }
+
+    internal static TimeSpan TimeoutOfTry(TimeSpan elapsed, TimeSpan limit) =>
+        elapsed < EarlyLimit && elapsed < limit / 10 ? EarlyTry : OneTry;
 
     /// <returns>The addresses of a name; null for the other kinds.</returns>
     private static async Task<IReadOnlyList<string>?> TryAsync(ProbeTarget target, string run, CancellationToken cancellationToken)

@@ -43,15 +43,15 @@ public sealed class TestPodProgramTests
             port = ((IPEndPoint)listener.LocalEndpoint).Port;
         }
 
-        var result = await TestPodProgram.ProbeAsync(
-            ProbeTarget.Of(ProbeKind.Connect, "127.0.0.1", port),
-            Run,
-            TimeSpan.FromSeconds(1),
-            TimeProvider.System
-        );
+        var target = ProbeTarget.Of(ProbeKind.Connect, "127.0.0.1", port);
+        var result = await TestPodProgram.ProbeAsync(target, Run, TimeSpan.FromSeconds(1), TimeProvider.System);
 
         Assert.Equal("Connection refused", result.Problem);
     }
+
+    [Fact]
+    public void TimeoutOfTry_AfterThreeSecondsOfALongLimit_SuitsDistantNodes() =>
+        Assert.Equal(TimeSpan.FromSeconds(1), TestPodProgram.TimeoutOfTry(TimeSpan.FromSeconds(3), TimeSpan.FromMinutes(3)));
 
     [Fact]
     public async Task FullPackets_ArriveOrThePodIsOlder_Pass()
