@@ -5,7 +5,10 @@ using Cpctl.NodeLocal.Phases;
 
 namespace Cpctl.Bootstrap.Install.Phases;
 
-/// <summary>Verifies that the API server is ready without the temporary etcd, and that no older cluster shares its endpoint.</summary>
+/// <summary>
+/// Verifies that the API server is ready without the temporary etcd, that no older cluster shares its endpoint, and that the cluster's
+/// status includes the node.
+/// </summary>
 public sealed class VerifyInstallPhase(InstallContext installation, SharedEndpointGuard guard) : IPhase
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(1);
@@ -25,5 +28,6 @@ public sealed class VerifyInstallPhase(InstallContext installation, SharedEndpoi
                 cancellationToken
             );
         await guard.WatchForOtherClusterAsync(progress.Report, cancellationToken);
+        await NewNodeStatusWaiter.WaitAsync(installation.Api, installation.Node.Name, installation.Time, progress, cancellationToken);
     }
 }

@@ -5,7 +5,10 @@ using Cpctl.NodeLocal.Phases;
 
 namespace Cpctl.Bootstrap.Join.Phases;
 
-/// <summary>Waits until the node is registered and, on a control-plane node, its etcd member is a healthy voter.</summary>
+/// <summary>
+/// Waits until the node is registered. On a control-plane node it also waits until its etcd member is a healthy voter and, unless the node
+/// is being adopted, until the cluster's status includes it.
+/// </summary>
 internal sealed class VerifyJoinPhase(JoinContext joining) : IPhase
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
@@ -24,6 +27,9 @@ internal sealed class VerifyJoinPhase(JoinContext joining) : IPhase
                 "Check `cpctl status`, then run the same command again to continue.",
                 cancellationToken
             );
+        var name = joining.Input.Node.Name;
+        if (!joining.IsWorker && !joining.Input.IsAdoption)
+            await NewNodeStatusWaiter.WaitAsync(joining.Api, name, joining.Time, progress, cancellationToken, () => joining.IsDemoted);
         if (joining.IsDemoted)
             progress.Warn("this node was demoted during its join, as is a node beyond spec.controlPlane.replicas");
     }

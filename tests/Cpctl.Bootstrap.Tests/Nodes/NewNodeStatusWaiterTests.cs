@@ -1,0 +1,26 @@
+using System.Text.Json;
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Bootstrap.Nodes;
+
+namespace Cpctl.Bootstrap.Tests.Nodes;
+
+[Trait("Category", "Unit")]
+public sealed class NewNodeStatusWaiterTests
+{
+    [Theory]
+    [InlineData(0, "True", "cp2 is down", "the operator has not reported this node yet")]
+    [InlineData(1, "False", "cp2 is down", "not available: 0 of 1")]
+    [InlineData(1, "True", "etcd on cp1: no leader", "degraded: etcd on cp1: no leader")]
+    [InlineData(1, "True", "cp10 is down", null)]
+    public void Missing_StoredStatus_CountsOnlyThisNodeAndAvailability(long revision, string available, string degraded, string? expected)
+    {
+        var json = $$"""
+            {"status": {"nodes": [{"name": "cp1", "currentRevision": {{revision}} }], "conditions": [
+              {"type": "Available", "status": "{{available}}", "message": "0 of 1"},
+              {"type": "Degraded", "status": "True", "message": "{{degraded}}"}]} }
+            """;
+        var stored = JsonSerializer.Deserialize(json, ApiJson.Default.ControlPlane);
+
+        Assert.Equal(expected, NewNodeStatusWaiter.Missing(stored, new() { Metadata = new() { Name = "cp1" } }, default));
+    }
+}
