@@ -37,7 +37,8 @@ internal static class ControlPlaneAgent
         var etcd = core.Own(new NodeEtcdMember(paths, node, core.Cri, new EtcdMetrics(core.Meter), time));
         var slots = new ApiServerPortSwitch(paths, time);
         var failover = core.Own(new EtcdFailover(paths, time, logger));
-        var operators = new OperatorWatch(core.Client, () => api.ControlPlane, core.Own(new OperatorProbe()).ProbeAsync, time, logger);
+        var probe = core.Own(new OperatorProbe(() => core.Memory.State.LastGood is not null));
+        var operators = new OperatorWatch(core.Client, () => api.ControlPlane, probe.ProbeAsync, time, logger);
         var address = new AddressWatch(paths, node, () => core.Memory.State.EtcdEndpoints, core.Journal, time, logger);
         var archives = new ArchivePruner(
             paths,

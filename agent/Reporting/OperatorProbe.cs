@@ -6,15 +6,17 @@ using Cpctl.KubeClient;
 namespace Cpctl.Agent.Reporting;
 
 /// <summary>Fetches the status of this node's operator over loopback.</summary>
-internal sealed class OperatorProbe : IDisposable
+/// <param name="isInstalled">Whether the node has applied a revision. A new node starts its operator last.</param>
+internal sealed class OperatorProbe(Func<bool> isInstalled) : IDisposable
 {
     private static readonly string Url = $"http://127.0.0.1:{ComponentPorts.Operator}/standing";
 
     private readonly HttpClient _http = Network.Current.Client(new SocketsHttpHandler { UseProxy = false }, TimeSpan.FromSeconds(3));
 
-    /// <summary>Throws only on cancellation. An operator that does not answer is reported as a problem.</summary>
+    /// <summary>Throws only on cancellation. An installed operator that does not answer is reported as a problem.</summary>
     public async Task<OperatorStatus> ProbeAsync(CancellationToken cancellationToken)
     {
+        var mustAnswer = isInstalled();
         try
         {
             var answer = await _http.GetByteArrayAsync(new Uri(Url), cancellationToken);
@@ -24,7 +26,7 @@ internal sealed class OperatorProbe : IDisposable
         catch (Exception e)
             when (e is HttpRequestException or JsonException or TaskCanceledException && !cancellationToken.IsCancellationRequested)
         {
-            return new OperatorStatus { Problem = $"it does not answer: {(e.InnerException ?? e).Message}" };
+            return new OperatorStatus { Problem = mustAnswer ? $"it does not answer: {(e.InnerException ?? e).Message}" : null };
         }
     }
 
