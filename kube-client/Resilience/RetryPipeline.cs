@@ -58,8 +58,22 @@ public sealed record RetryPipeline
     /// </summary>
     public static RetryPipeline ReleaseTransfer { get; } = new("release-transfer") { Delay = TimeSpan.FromMilliseconds(500), Attempts = 3 };
 
+    /// <summary>Retries systemctl after a lost connection. systemd closes them all when it restarts itself, as in an update.</summary>
+    public static RetryPipeline SystemdReconnects { get; } = new("systemd-reconnects") { Delay = TimeSpan.FromSeconds(1), Attempts = 5 };
+
     public static IReadOnlyList<RetryPipeline> All { get; } =
-    [ApiServerStarts, CacheFills, JoinTrust, JoinIdentity, SignersChange, SpecChange, ContentComparison, LocalApiListens, ReleaseTransfer];
+    [
+        ApiServerStarts,
+        CacheFills,
+        JoinTrust,
+        JoinIdentity,
+        SignersChange,
+        SpecChange,
+        ContentComparison,
+        LocalApiListens,
+        ReleaseTransfer,
+        SystemdReconnects,
+    ];
 
     /// <summary>The retry policy's label in metrics.</summary>
     public string Name { get; }

@@ -63,5 +63,19 @@ public sealed class ProgramsTests : IDisposable
         }
     }
 
+    [Theory]
+    [InlineData("systemctl", "Failed to enable unit: Transport endpoint is not connected", 0)]
+    [InlineData("systemctl", "Job for kubelet.service failed", 1)]
+    [InlineData("apt-get", "Connection reset by peer", 1)]
+    public async Task Run_FailsOnce_RepeatsOnlySystemctlAfterALostConnection(string program, string error, int exitCode)
+    {
+        File.WriteAllText(_folder.At(program), $"mkdir $0.ran 2>/dev/null || exit 0; echo {error} >&2; exit 1");
+
+        Assert.Equal(
+            exitCode,
+            (await ProgramRunResult.RunAsync("sh", [_folder.At(program)], TestContext.Current.CancellationToken)).ExitCode
+        );
+    }
+
     private string Place(string folder) => Path.Combine(Directory.CreateDirectory(_folder.At(folder)).FullName, "tool");
 }
