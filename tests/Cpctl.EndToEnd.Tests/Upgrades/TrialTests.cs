@@ -164,6 +164,8 @@ public sealed class TrialTests(FreshNodes fresh)
                     (await OnNodeAsync(first, "status")).Says(0, "runs and emulates");
                 });
 
+                // A restore would stop a change that the promoted node was still trying out in the backup.
+                (await OnNodeAsync(first, "rollout status --watch")).Says(0);
                 await first.KubectlAsync("create configmap in-trial");
                 await CarriedFiles.CarryBundleAsync(first, bare);
                 await Task.WhenAll(new[] { first, joined, spare }.Select(node => node.KillAsync(Cancellation)));
