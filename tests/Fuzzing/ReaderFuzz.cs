@@ -27,8 +27,8 @@ internal static class ReaderFuzz
     private static readonly TimeSpan Hangs = TimeSpan.FromMinutes(2);
 
     /// <summary>Runs the number of fuzz rounds that the environment specifies.</summary>
-    public static void RunLong(IReadOnlyList<FuzzedReader> readers, long standard) =>
-        Run(readers, Number("CPCTL_FUZZ_FIRST", 1_000_000), Number("CPCTL_FUZZ_ROUNDS", standard));
+    public static void RunLong(IReadOnlyList<FuzzedReader> readers) =>
+        Run(readers, Number("CPCTL_FUZZ_FIRST", 1_000_000), Number("CPCTL_FUZZ_ROUNDS", 1_000_000));
 
     public static void Run(IReadOnlyList<FuzzedReader> readers, long first, long rounds)
     {

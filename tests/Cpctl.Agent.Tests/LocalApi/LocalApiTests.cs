@@ -1,8 +1,8 @@
 using System.Net.Sockets;
 using System.Text;
 using Cpctl.Agent.LocalApi;
+using Cpctl.Agent.Tests.Reporting;
 using Cpctl.Api.Contract;
-using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Status;
 using Cpctl.Cluster.Status;
 using Cpctl.NodeLocal;
@@ -170,20 +170,8 @@ public sealed class LocalApiTests : IAsyncDisposable
     }
 
     private static NodeReport Report() =>
-        new()
+        AgentMetricsTests.Report() with
         {
-            Time = DateTimeOffset.UnixEpoch,
-            Node = new ControlPlaneNode
-            {
-                Metadata = new ObjectMeta { Name = "cp1" },
-                Status = new ControlPlaneNodeStatus
-                {
-                    CurrentRevision = 7,
-                    Components = [new ComponentStatus { Name = "etcd", Ready = true }],
-                    Certificates = [new CertificateStatus { Name = "apiserver", NotAfter = DateTimeOffset.UnixEpoch.AddHours(1) }],
-                },
-            },
-            ApiProblem = "connection refused",
             Journal = [new PhaseJournalEntry(DateTimeOffset.UnixEpoch, "apply", "start etcd-r1", PhaseJournalState.Done, null)],
         };
 }

@@ -85,7 +85,7 @@ public sealed class AgentMetricsTests : IDisposable
         Assert.Contains("cpctl_etcd_leader_changes_total 0\n", text, StringComparison.Ordinal);
     }
 
-    private static NodeReport Report() =>
+    internal static NodeReport Report() =>
         new()
         {
             Time = DateTimeOffset.UnixEpoch,

@@ -6,8 +6,6 @@ namespace Cpctl.Bootstrap.Tests.Fuzz;
 
 public sealed class ReaderFuzzTests
 {
-    private const long Standard = 1_000_000;
-
     private static readonly FuzzedReader[] Readers =
     [
         new(
@@ -32,5 +30,5 @@ public sealed class ReaderFuzzTests
 
     [Fact]
     [Trait("Category", "Soak")]
-    public void Readers_DamagedInputForLong_RefuseItAsTheySay() => ReaderFuzz.RunLong(Readers, Standard);
+    public void Readers_DamagedInputForLong_RefuseItAsTheySay() => ReaderFuzz.RunLong(Readers);
 }

@@ -97,27 +97,8 @@ public sealed class DualStackTests(FreshNodes nodes)
 
     private async Task ServiceAnswersAsync(Node node)
     {
-        await node.ApplyAsync(
-            $$"""
-            apiVersion: apps/v1
-            kind: DaemonSet
-            metadata: {name: answers, namespace: default}
-            spec:
-              selector: {matchLabels: {app: answers} }
-              template:
-                metadata: {labels: {app: answers} }
-                spec:
-                  containers:
-                  - name: etcd
-                    image: "{{ImageNames.Etcd(nodes.Toolchain.Etcd.Version)}}"
-                    command: [etcd, --data-dir=/tmp/data, "--listen-client-urls=http://0.0.0.0:2379", "--advertise-client-urls=http://127.0.0.1:2379"]
-            ---
-            apiVersion: v1
-            kind: Service
-            metadata: {name: answers, namespace: default}
-            spec: {ipFamilyPolicy: RequireDualStack, selector: {app: answers}, ports: [{port: 80, targetPort: 2379}]}
-            """
-        );
+        var image = ImageNames.Etcd(nodes.Toolchain.Etcd.Version);
+        await node.ApplyAsync(HttpDaemonSet.WithService("default", image, "ipFamilyPolicy: RequireDualStack"));
         var addresses = (await node.GetAsync("services", "answers", "default"))["spec"]!["clusterIPs"]!
             .AsArray()
             .Select(address => (string)address!)

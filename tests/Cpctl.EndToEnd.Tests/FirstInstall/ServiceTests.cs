@@ -11,36 +11,12 @@ public sealed class ServiceTests(SharedCluster cluster)
     private const string Address = "10.96.77.77";
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(3);
 
-    // etcd's image has what this takes: a server that answers plain HTTP, and a client of it.
     [Fact]
     public async Task Service_OfADeployment_AnswersOnEveryNodeAndInItsPods()
     {
         var first = cluster.Nodes[0];
-        await first.ApplyAsync(
-            $$"""
-            apiVersion: v1
-            kind: Namespace
-            metadata: {name: service-test}
-            ---
-            apiVersion: apps/v1
-            kind: DaemonSet
-            metadata: {name: answers, namespace: service-test}
-            spec:
-              selector: {matchLabels: {app: answers} }
-              template:
-                metadata: {labels: {app: answers} }
-                spec:
-                  containers:
-                  - name: etcd
-                    image: "{{cluster.EtcdImage}}"
-                    command: [etcd, --data-dir=/tmp/data, "--listen-client-urls=http://0.0.0.0:2379", "--advertise-client-urls=http://127.0.0.1:2379"]
-            ---
-            apiVersion: v1
-            kind: Service
-            metadata: {name: answers, namespace: service-test}
-            spec: {clusterIP: {{Address}}, selector: {app: answers}, ports: [{port: 80, targetPort: 2379}]}
-            """
-        );
+        await first.ApplyAsync("apiVersion: v1\nkind: Namespace\nmetadata: {name: service-test}");
+        await first.ApplyAsync(HttpDaemonSet.WithService("service-test", cluster.EtcdImage, $"clusterIP: {Address}"));
         foreach (var node in cluster.Nodes)
         {
             await Eventually.HoldsAsync($"the Service answers on {node.Name}", Limit, async () =>

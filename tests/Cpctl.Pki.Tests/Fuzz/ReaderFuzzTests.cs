@@ -4,8 +4,6 @@ namespace Cpctl.Pki.Tests.Fuzz;
 
 public sealed class ReaderFuzzTests
 {
-    private const long Standard = 1_000_000;
-
     [Fact]
     [Trait("Category", "Unit")]
     [Trait("Category", "Long")]
@@ -20,6 +18,6 @@ public sealed class ReaderFuzzTests
     public void Readers_DamagedInputForLong_RefuseItAsTheySay()
     {
         using var readers = new PkiReaders();
-        ReaderFuzz.RunLong(readers.All(), Standard);
+        ReaderFuzz.RunLong(readers.All());
     }
 }

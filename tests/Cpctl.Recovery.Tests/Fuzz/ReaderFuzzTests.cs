@@ -4,8 +4,6 @@ namespace Cpctl.Recovery.Tests.Fuzz;
 
 public sealed class ReaderFuzzTests
 {
-    private const long Standard = 1_000_000;
-
     [Fact]
     [Trait("Category", "Unit")]
     [Trait("Category", "Long")]
@@ -20,6 +18,6 @@ public sealed class ReaderFuzzTests
     public async Task Readers_DamagedInputForLong_RefuseItAsTheySay()
     {
         using var readers = new RecoveryReaders();
-        ReaderFuzz.RunLong(await readers.AllAsync(), Standard);
+        ReaderFuzz.RunLong(await readers.AllAsync());
     }
 }
