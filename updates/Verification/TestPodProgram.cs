@@ -35,7 +35,7 @@ public static class TestPodProgram
     /// <summary>The timeout of the first attempts, during which a new Service usually gets its rules.</summary>
     private static readonly TimeSpan EarlyTry = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>The longest that the first attempts last. Between distant nodes, none of them succeeds.</summary>
+    /// <summary>The longest that the first attempts last. Each needs several round trips, so between distant nodes none succeeds.</summary>
     private static readonly TimeSpan EarlyLimit = TimeSpan.FromSeconds(3);
 
     /// <param name="arguments">What follows "verify-pod".</param>
