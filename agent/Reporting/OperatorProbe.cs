@@ -16,6 +16,7 @@ internal sealed class OperatorProbe(Func<bool> isInstalled) : IDisposable
     /// <summary>Throws only on cancellation. An installed operator that does not answer is reported as a problem.</summary>
     public async Task<OperatorStatus> ProbeAsync(CancellationToken cancellationToken)
     {
+        // Decide before the request, because the operator may start and the revision be applied while the request fails.
         var mustAnswer = isInstalled();
         try
         {

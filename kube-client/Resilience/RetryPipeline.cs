@@ -58,7 +58,7 @@ public sealed record RetryPipeline
     /// </summary>
     public static RetryPipeline ReleaseTransfer { get; } = new("release-transfer") { Delay = TimeSpan.FromMilliseconds(500), Attempts = 3 };
 
-    /// <summary>Retries systemctl after a lost connection. systemd closes them all when it restarts itself, as in an update.</summary>
+    /// <summary>Retries systemctl after a lost connection. systemd closes its connections when an OS update restarts it.</summary>
     public static RetryPipeline SystemdReconnects { get; } = new("systemd-reconnects") { Delay = TimeSpan.FromSeconds(1), Attempts = 5 };
 
     public static IReadOnlyList<RetryPipeline> All { get; } =
