@@ -154,34 +154,26 @@ internal sealed class FakeCluster
         ];
 
     public Task ReconcileRevisionsAsync() =>
-        WithAsync(async caches =>
-        {
-            using var controller = new RevisionController(
-                Kubernetes.For(RevisionController.Declaration),
-                new EventRecorder(Kubernetes, "cpctl-operator", "cp1", Time, NullLogger.Instance),
-                caches.ForSpec,
-                OfSpec,
-                new RevisionsOnDisk(Disk),
-                () => Signers,
-                Time,
-                NullLogger<RevisionController>.Instance
-            );
-            await controller.ReconcileAsync(TestContext.Current.CancellationToken);
-        });
+        ReconcileAsync(caches => new RevisionController(
+            Kubernetes.For(RevisionController.Declaration),
+            new EventRecorder(Kubernetes, "cpctl-operator", "cp1", Time, NullLogger.Instance),
+            caches.ForSpec,
+            OfSpec,
+            new RevisionsOnDisk(Disk),
+            () => Signers,
+            Time,
+            NullLogger<RevisionController>.Instance
+        ));
 
     public Task ReconcileRolloutAsync() =>
-        WithAsync(async caches =>
-        {
-            using var controller = new RolloutController(
-                Kubernetes.For(RolloutController.Declaration),
-                new(caches.ControlPlanes, caches.Nodes, caches.RevisionSecrets, caches.Revisions),
-                Gate,
-                Progress,
-                Time,
-                NullLogger<RolloutController>.Instance
-            );
-            await controller.ReconcileAsync(TestContext.Current.CancellationToken);
-        });
+        ReconcileAsync(caches => new RolloutController(
+            Kubernetes.For(RolloutController.Declaration),
+            new(caches.ControlPlanes, caches.Nodes, caches.RevisionSecrets, caches.Revisions),
+            Gate,
+            Progress,
+            Time,
+            NullLogger<RolloutController>.Instance
+        ));
 
     public Task ReconcileStatusAsync() =>
         WithAsync(async caches =>
@@ -220,30 +212,22 @@ internal sealed class FakeCluster
         });
 
     public Task ReconcilePoolsAsync() =>
-        WithAsync(async caches =>
-        {
-            using var controller = new NodePoolController(
-                Kubernetes.For(NodePoolController.Declaration),
-                new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes, caches.Pools, caches.OtherSecrets),
-                Progress.Waves,
-                Facts.ClusterId,
-                Time,
-                NullLogger<NodePoolController>.Instance
-            );
-            await controller.ReconcileAsync(TestContext.Current.CancellationToken);
-        });
+        ReconcileAsync(caches => new NodePoolController(
+            Kubernetes.For(NodePoolController.Declaration),
+            new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes, caches.Pools, caches.OtherSecrets),
+            Progress.Waves,
+            Facts.ClusterId,
+            Time,
+            NullLogger<NodePoolController>.Instance
+        ));
 
     public Task ReconcileDrainsAsync() =>
-        WithAsync(async caches =>
-        {
-            using var controller = new DrainController(
-                Kubernetes.For(DrainController.Declaration),
-                new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes, caches.Pools),
-                Time,
-                NullLogger<DrainController>.Instance
-            );
-            await controller.ReconcileAsync(TestContext.Current.CancellationToken);
-        });
+        ReconcileAsync(caches => new DrainController(
+            Kubernetes.For(DrainController.Declaration),
+            new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes, caches.Pools),
+            Time,
+            NullLogger<DrainController>.Instance
+        ));
 
     public async Task WithAsync(Func<ClusterCaches, Task> work)
     {
@@ -255,6 +239,13 @@ internal sealed class FakeCluster
         await stop.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Task.WhenAll(running));
     }
+
+    private Task ReconcileAsync(Func<ClusterCaches, ControlPlaneControllerBase> create) =>
+        WithAsync(async caches =>
+        {
+            using var controller = create(caches);
+            await controller.ReconcileAsync(TestContext.Current.CancellationToken);
+        });
 
     private static Task SyncAsync(ClusterCaches caches, CancellationToken cancellationToken) =>
         Task.WhenAll(

@@ -16,12 +16,9 @@ public sealed class IPv6OnlyTests(FreshNodes nodes)
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(4);
 
     [Fact]
-    public async Task Cluster_WithoutIPv4_IsInstalledJoinedChangedAndBackedUp()
-    {
-        Node[] both = [await nodes.AddAsync("six1"), await nodes.AddAsync("six2")];
-        var first = both[0];
-        try
+    public Task Cluster_WithoutIPv4_IsInstalledJoinedChangedAndBackedUp() => nodes.WithNodesAsync(["six1", "six2"], async both =>
         {
+            var first = both[0];
             await ReplaceIPv4Async(first, own: 1);
             await ReplaceIPv4Async(both[1], own: 2);
             await BootstrapAsync(first);
@@ -35,12 +32,7 @@ public sealed class IPv6OnlyTests(FreshNodes nodes)
             var line = await first.BashAsync("cpctl token create | grep 'cpctl join .* --token'");
             await both[1].BashAsync($"shopt -s failglob\n{line}");
             await IsWholeAsync(first);
-        }
-        finally
-        {
-            await nodes.KeepEvidenceAndRemoveAsync(both);
-        }
-    }
+        });
 
     private async Task BootstrapAsync(Node first)
     {

@@ -16,12 +16,9 @@ public sealed class OwnAuthoritiesTests(FreshNodes nodes)
     private const int WatchTerminationSince = 27;
 
     [Fact]
-    public async Task Bootstrap_OwnAuthorities_SignEverything()
-    {
-        var first = await nodes.AddAsync("own1");
-        var second = await nodes.AddAsync("own2");
-        try
+    public Task Bootstrap_OwnAuthorities_SignEverything() => nodes.WithNodesAsync(["own1", "own2"], async both =>
         {
+            var (first, second) = (both[0], both[1]);
             // An earlier test may have left a load balancer, which joining nodes then use.
             var endpoint = await nodes.Installer.EndpointAsync(first, TestContext.Current.CancellationToken);
             await nodes.WriteConfigurationAsync(first, endpoint, file =>
@@ -51,12 +48,7 @@ public sealed class OwnAuthoritiesTests(FreshNodes nodes)
             await OwnPki.OthersOfTheRootAreStrangersAsync(first);
             await FrontProxyIsRotatedAsync(first, second);
             Assert.Contains("CN=Example cluster", (await first.CpctlAsync("certs", "list")).Output, StringComparison.Ordinal);
-        }
-        finally
-        {
-            await nodes.KeepEvidenceAndRemoveAsync([first, second]);
-        }
-    }
+        });
 
     /// <summary>Rotates the front proxy's CA from the one that cpctl generated to one that the user provides.</summary>
     private static async Task FrontProxyIsRotatedAsync(Node first, Node second)

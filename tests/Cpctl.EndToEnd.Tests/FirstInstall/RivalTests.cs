@@ -16,8 +16,7 @@ public sealed class RivalTests(FreshNodes nodes)
     public async Task Bootstrap_TwoAtOnceBehindOneEndpoint_OneWinsAndTheOtherSaysSo()
     {
         await nodes.AddLoadBalancerAsync();
-        var rivals = await Task.WhenAll(nodes.AddAsync("rival1"), nodes.AddAsync("rival2"));
-        try
+        await nodes.WithNodesAsync(["rival1", "rival2"], async rivals =>
         {
             foreach (var node in rivals)
                 await nodes.WriteConfigurationAsync(node, nodes.Endpoint);
@@ -32,10 +31,6 @@ public sealed class RivalTests(FreshNodes nodes)
             await Leaving.JoinAsync(loser, winner, nodes.Endpoint);
             await Leaving.ResetAsync(loser, winner);
             Assert.Equal("", (await loser.BashAsync("find /etc/systemd/system -name '*kubelet*'")).Trim());
-        }
-        finally
-        {
-            await nodes.KeepEvidenceAndRemoveAsync(rivals);
-        }
+        });
     }
 }

@@ -2,22 +2,18 @@ using Cpctl.Fuzzing;
 
 namespace Cpctl.Etcd.Tests.Fuzz;
 
-public sealed class ReaderFuzzTests
+public sealed class ReaderFuzzTests : IDisposable
 {
+    private readonly EtcdReaders _readers = new();
+
+    public void Dispose() => _readers.Dispose();
+
     [Fact]
     [Trait("Category", "Unit")]
     [Trait("Category", "Long")]
-    public void Readers_DamagedInput_RefuseItAsTheySay()
-    {
-        using var readers = new EtcdReaders();
-        ReaderFuzz.Run(readers.All(), 0, 2_000);
-    }
+    public void Readers_DamagedInput_RefuseItAsTheySay() => ReaderFuzz.Run(_readers.All(), 0, 2_000);
 
     [Fact]
     [Trait("Category", "Soak")]
-    public void Readers_DamagedInputForLong_RefuseItAsTheySay()
-    {
-        using var readers = new EtcdReaders();
-        ReaderFuzz.RunLong(readers.All());
-    }
+    public void Readers_DamagedInputForLong_RefuseItAsTheySay() => ReaderFuzz.RunLong(_readers.All());
 }

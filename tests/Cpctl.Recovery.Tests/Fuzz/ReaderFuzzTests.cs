@@ -2,22 +2,18 @@ using Cpctl.Fuzzing;
 
 namespace Cpctl.Recovery.Tests.Fuzz;
 
-public sealed class ReaderFuzzTests
+public sealed class ReaderFuzzTests : IDisposable
 {
+    private readonly RecoveryReaders _readers = new();
+
+    public void Dispose() => _readers.Dispose();
+
     [Fact]
     [Trait("Category", "Unit")]
     [Trait("Category", "Long")]
-    public async Task Readers_DamagedInput_RefuseItAsTheySay()
-    {
-        using var readers = new RecoveryReaders();
-        ReaderFuzz.Run(await readers.AllAsync(), 0, 2_000);
-    }
+    public async Task Readers_DamagedInput_RefuseItAsTheySay() => ReaderFuzz.Run(await _readers.AllAsync(), 0, 2_000);
 
     [Fact]
     [Trait("Category", "Soak")]
-    public async Task Readers_DamagedInputForLong_RefuseItAsTheySay()
-    {
-        using var readers = new RecoveryReaders();
-        ReaderFuzz.RunLong(await readers.AllAsync());
-    }
+    public async Task Readers_DamagedInputForLong_RefuseItAsTheySay() => ReaderFuzz.RunLong(await _readers.AllAsync());
 }
