@@ -17,7 +17,10 @@ public sealed record ProgramRunResult(int ExitCode, string Output, string Error)
         "disconnected from message bus",
     ];
 
-    /// <summary>Runs a program. Repeats systemctl if it lost its connection, also when another program such as env(1) starts it.</summary>
+    /// <summary>
+    /// Runs a program in the C locale. Repeats systemctl if it lost its connection, also when another program such as env(1) starts it.
+    /// That may restart a unit twice, which is safer than a restart that is lost.
+    /// </summary>
     public static Task<ProgramRunResult> RunAsync(string program, IReadOnlyList<string> arguments, CancellationToken cancellationToken) =>
         arguments.Prepend(program).Any(word => Path.GetFileName(word) == "systemctl")
             ? RetryPipeline.SystemdReconnects.RunAsync(
@@ -42,6 +45,8 @@ public sealed record ProgramRunResult(int ExitCode, string Output, string Error)
                 UseShellExecute = false,
                 RedirectStandardOutput = true,
                 RedirectStandardError = true,
+                // Callers match the programs' messages, which other locales translate.
+                Environment = { ["LC_ALL"] = "C" },
             };
             using var process = ExternalPrograms.Start(start);
             var output = process.StandardOutput.ReadToEndAsync(cancellationToken);

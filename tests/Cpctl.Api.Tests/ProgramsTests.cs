@@ -69,7 +69,7 @@ public sealed class ProgramsTests : IDisposable
     [InlineData("apt-get", "Connection reset by peer", 1)]
     public async Task Run_FailsOnce_RepeatsOnlySystemctlAfterALostConnection(string program, string error, int exitCode)
     {
-        File.WriteAllText(_folder.At(program), $"mkdir $0.ran 2>/dev/null || exit 0; echo {error} >&2; exit 1");
+        File.WriteAllText(_folder.At(program), $"mkdir $0.ran 2>/dev/null || exit 0; [ $LC_ALL = C ] && echo {error} >&2; exit 1");
 
         Assert.Equal(
             exitCode,
