@@ -21,6 +21,7 @@ internal static class NewNodeStatusWaiter
     public static async Task WaitAsync(
         IKubernetesClient api,
         string name,
+        Polling polling,
         TimeProvider time,
         IPhaseProgress progress,
         CancellationToken cancellationToken,
@@ -36,7 +37,7 @@ internal static class NewNodeStatusWaiter
                     time.GetUtcNow()
                 )
         );
-        var missing = await new Polling(time).TryUntilAsync(
+        var missing = await polling.TryUntilAsync(
             Limit,
             probe,
             _ => progress.Report("waiting for the cluster's status to include this node"),

@@ -28,6 +28,13 @@ public sealed class VerifyInstallPhase(InstallContext installation, SharedEndpoi
                 cancellationToken
             );
         await guard.WatchForOtherClusterAsync(progress.Report, cancellationToken);
-        await NewNodeStatusWaiter.WaitAsync(installation.Api, installation.Node.Name, installation.Time, progress, cancellationToken);
+        await NewNodeStatusWaiter.WaitAsync(
+            installation.Api,
+            installation.Node.Name,
+            installation.Polling,
+            installation.Time,
+            progress,
+            cancellationToken
+        );
     }
 }

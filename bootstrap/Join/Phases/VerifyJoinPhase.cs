@@ -27,9 +27,9 @@ internal sealed class VerifyJoinPhase(JoinContext joining) : IPhase
                 "Check `cpctl status`, then run the same command again to continue.",
                 cancellationToken
             );
-        var name = joining.Input.Node.Name;
+        var (api, name, time) = (joining.Api, joining.Input.Node.Name, joining.Time);
         if (!joining.IsWorker && !joining.Input.IsAdoption)
-            await NewNodeStatusWaiter.WaitAsync(joining.Api, name, joining.Time, progress, cancellationToken, () => joining.IsDemoted);
+            await NewNodeStatusWaiter.WaitAsync(api, name, joining.Polling, time, progress, cancellationToken, () => joining.IsDemoted);
         if (joining.IsDemoted)
             progress.Warn("this node was demoted during its join, as is a node beyond spec.controlPlane.replicas");
     }

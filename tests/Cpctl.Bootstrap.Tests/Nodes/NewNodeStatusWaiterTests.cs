@@ -1,6 +1,8 @@
 using System.Text.Json;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Bootstrap.Nodes;
+using Cpctl.NodeLocal.Tests.Phases;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Cpctl.Bootstrap.Tests.Nodes;
 
@@ -22,5 +24,18 @@ public sealed class NewNodeStatusWaiterTests
         var stored = JsonSerializer.Deserialize(json, ApiJson.Default.ControlPlane);
 
         Assert.Equal(expected, NewNodeStatusWaiter.Missing(stored, new() { Metadata = new() { Name = "cp1" } }, default));
+    }
+
+    [Theory]
+    [InlineData(false, "the operator has not reported this node yet (check `cpctl status`)")]
+    [InlineData(true, null)]
+    public async Task Wait_NoStatusAtTheLimit_WarnsUnlessTheNodeIsDemoted(bool isDemoted, string? warning)
+    {
+        var (time, progress) = (new FakeTimeProvider { AutoAdvanceAmount = TimeSpan.FromMinutes(1) }, new SilentProgress());
+        var cancel = TestContext.Current.CancellationToken;
+
+        await NewNodeStatusWaiter.WaitAsync(new FakeKubernetes(), "cp1", new(time), time, progress, cancel, () => isDemoted);
+
+        Assert.Equal(warning, progress.Warnings.SingleOrDefault());
     }
 }
