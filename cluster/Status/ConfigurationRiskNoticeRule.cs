@@ -6,7 +6,7 @@ using Cpctl.Etcd.Observation;
 namespace Cpctl.Cluster.Status;
 
 /// <summary>Finds the risks in a cluster's layout and settings, which become notices. Pure.</summary>
-/// <param name="listNodes">Lists the Nodes, whose labels name their zones.</param>
+/// <param name="listNodes">Lists the Nodes, which have the zone labels and pod subnets.</param>
 public sealed class ConfigurationRiskNoticeRule(Func<IReadOnlyList<KubeNode>> listNodes) : IConditionRule
 {
     public IEnumerable<(string Reason, string Message)> Notices(ControlPlane controlPlane, DateTimeOffset now)
@@ -20,6 +20,7 @@ public sealed class ConfigurationRiskNoticeRule(Func<IReadOnlyList<KubeNode>> li
             .. Endpoint(controlPlane, voters),
             .. Backups(controlPlane),
             .. Latency(controlPlane, voters),
+            .. SharedPodSubnet(),
         ];
     }
 
@@ -85,6 +86,23 @@ public sealed class ConfigurationRiskNoticeRule(Func<IReadOnlyList<KubeNode>> li
             );
         }
     }
+
+    /// <summary>Names the first pod subnet that several Nodes have, as can happen when a restore brings Nodes back.</summary>
+    private IEnumerable<(string, string)> SharedPodSubnet() =>
+        listNodes()
+            .SelectMany(node => node.Spec?.PodCIDRs ?? [], (node, subnet) => (node.Metadata.Name, Subnet: subnet))
+            .GroupBy(one => one.Subnet, one => one.Name, StringComparer.Ordinal)
+            .Where(names => names.Count() > 1)
+            .OrderBy(names => names.Key, StringComparer.Ordinal)
+            .Take(1)
+            .Select(names =>
+                (
+                    NoticeReasons.SharedPodSubnet,
+                    $"{string.Join(" and ", names.Order(StringComparer.Ordinal).Take(2))} both have the pod subnet {names.Key}: "
+                        + "the pods of one may be unreachable "
+                        + "(remove one of them, restart the controller managers, and join it again)"
+                )
+            );
 
     private static IEnumerable<(string, string)> Endpoint(ControlPlane controlPlane, EtcdMemberStatus[] voters) =>
         from voter in voters

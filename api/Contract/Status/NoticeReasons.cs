@@ -18,5 +18,6 @@ public static class NoticeReasons
     public const string WorkersSilent = ConditionReasons.WorkersSilent;
     public const string NoNetworkPlugin = "NoNetworkPlugin";
     public const string NetworkPolicyNotEnforced = "NetworkPolicyNotEnforced";
+    public const string SharedPodSubnet = "SharedPodSubnet";
     public const string WorkersNotReady = ConditionReasons.WorkersNotReady;
 }

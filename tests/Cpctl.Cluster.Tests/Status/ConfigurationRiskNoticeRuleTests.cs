@@ -37,6 +37,32 @@ public sealed class ConfigurationRiskNoticeRuleTests
         );
     }
 
+    [Theory]
+    [InlineData("fd00:1::/64", "n0 and n2 both have the pod subnet fd00:1::/64")]
+    [InlineData("fd00:3::/64", null)]
+    public void Notices_PodSubnets_NameTheNodesThatShareOne(string third, string? expected)
+    {
+        string[]?[] subnets =
+        [
+            ["10.1.0.0/24", "fd00:1::/64"],
+            ["10.2.0.0/24"],
+            ["10.3.0.0/24", third],
+            null,
+            null,
+        ];
+        var nodes = subnets.Select(
+            (own, index) =>
+                new KubeNode
+                {
+                    Metadata = { Name = $"n{index}" },
+                    Spec = new() { PodCIDRs = own },
+                }
+        );
+        var notices = new ConfigurationRiskNoticeRule(() => [.. nodes]).Notices(new(), ReportedCluster.Now);
+
+        Assert.Equal(expected, notices.SingleOrDefault(one => one.Reason == "SharedPodSubnet").Message?.Split(": ")[0]);
+    }
+
     [Fact]
     public void Status_Notices_LeaveHealthAlone()
     {
