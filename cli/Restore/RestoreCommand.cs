@@ -47,7 +47,7 @@ internal static class RestoreCommand
             compare the pin that --dry-run shows with the one in your join commands, or pass it as --ca-cert-hash.
 
             Phases: preflight, data, certificates, kubelet, etcd, api-server, admission, objects, operator, agent, revision, hand-over,
-            done; with --take-over also take-over and rejoin before done.
+            done; with --take-over also subnets after etcd, and take-over and rejoin before done.
             Phases in place: preflight, data, fence, swap, objects, start, admission, rejoin, done.
             Exit codes: 0 done, 1 failed or the backup is damaged, 2 the backup is unreadable, a key is missing or the input does
             not match, 3 refused as unsafe, 4 the store does not answer.

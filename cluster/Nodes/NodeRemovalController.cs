@@ -90,7 +90,8 @@ public sealed partial class NodeRemovalController : KeyedController<string>
 
         if (
             _caches.Nodes.Get(null, name) is null
-            && _caches.KubeNodes.Get(null, name) is not null
+            && _caches.KubeNodes.Get(null, name) is { } registered
+            && !NodeRemovalPlan.IsFromOldCluster(registered, _caches.Nodes.List())
             && await _eviction.IsEvictedAsync(name, cancellationToken)
         )
         {

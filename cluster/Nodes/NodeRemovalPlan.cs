@@ -64,6 +64,14 @@ internal static class NodeRemovalPlan
         node.Spec.Role == NodeRoles.ControlPlane
         && (node.Spec.Leave == true || node.Spec.ReplacedBy is not null || node.Spec.RegisterNode is not null || !isRegistered);
 
+    /// <summary>
+    /// Whether a Node is older than all control-plane nodes. A take-over copies such Nodes before their ControlPlaneNodes, so one that has
+    /// an evicted node's name may have joined again.
+    /// </summary>
+    public static bool IsFromOldCluster(KubeNode registered, IEnumerable<ControlPlaneNode> nodes) =>
+        registered.Metadata.CreationTimestamp
+        < nodes.Where(node => node.Spec.Role == NodeRoles.ControlPlane).Min(node => node.Metadata.CreationTimestamp);
+
     private static NodeRemovalStep Replaced(
         string successor,
         ObservedMember? member,

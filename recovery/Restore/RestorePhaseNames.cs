@@ -9,18 +9,20 @@ namespace Cpctl.Recovery.Restore;
 internal static class RestorePhaseNames
 {
     public const string Data = "data";
+    public const string Subnets = "subnets";
     public const string Admission = "admission";
     public const string Operator = "operator";
     public const string TakeOver = "take-over";
     public const string Rejoin = "rejoin";
 
-    private static readonly string[] Before =
+    private static readonly string[] All =
     [
         PhaseNames.Preflight,
         Data,
         PhaseNames.Certificates,
         PhaseNames.Kubelet,
         PhaseNames.Etcd,
+        Subnets,
         PhaseNames.ApiServer,
         Admission,
         PhaseNames.Objects,
@@ -28,9 +30,12 @@ internal static class RestorePhaseNames
         PhaseNames.Agent,
         PhaseNames.Revision,
         PhaseNames.HandOver,
+        TakeOver,
+        Rejoin,
+        PhaseNames.Done,
     ];
 
     /// <param name="takesOver">Whether the restore takes over a running cluster.</param>
     public static IReadOnlyList<string> Of(bool takesOver) =>
-        takesOver ? [.. Before, TakeOver, Rejoin, PhaseNames.Done] : [.. Before, PhaseNames.Done];
+        takesOver ? All : [.. All.Except([Subnets, TakeOver, Rejoin], StringComparer.Ordinal)];
 }

@@ -46,6 +46,7 @@ internal sealed class RestoreSequence(NodeServices services, ICri cri)
                 new CertificatesPhase(installation),
                 new KubeletPhase(installation),
                 etcd,
+                .. ReservingSubnets(installation, pool),
                 new ApiServerPhase(installation, slots),
                 new FailOpenWebhooksPhase(services.Paths, services.Time, isNewMachine: true),
                 objects,
@@ -69,6 +70,9 @@ internal sealed class RestoreSequence(NodeServices services, ICri cri)
         var pause = cluster is OpenedBackup ? RestorePlanText.Pause(request.Record.ControlPlane.Spec.Backup) : null;
         return NextStepsMessage.Text(installation, objects.Token) + (pause is null ? "" : $"\nBackups are {pause}.\n");
     }
+
+    private static IEnumerable<IPhase> ReservingSubnets(InstallContext installation, EtcdClientPool pool) =>
+        installation.Record.Restored?.TakenOver is { } old ? [new ReservePodSubnetsPhase(installation, old, pool)] : [];
 
     private static IEnumerable<IPhase> TakingOver(InstallContext installation, IClusterRestoreSource cluster, EtcdClientPool pool) =>
         installation.Record.Restored?.TakenOver is not { } old

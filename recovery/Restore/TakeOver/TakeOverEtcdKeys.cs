@@ -11,10 +11,9 @@ namespace Cpctl.Recovery.Restore.TakeOver;
 /// </summary>
 internal static class TakeOverEtcdKeys
 {
-    /// <summary>The prefixes of the etcd keys that end in a node's name.</summary>
+    /// <summary>The prefixes of the etcd keys that end in a node's name, other than its Node's.</summary>
     private static readonly string[] OfNodes =
     [
-        WellKnownEtcdKeys.Nodes,
         WellKnownEtcdKeys.CsiNodes,
         WellKnownEtcdKeys.NodeLeases,
         WellKnownEtcdKeys.ControlPlaneNodes,
@@ -26,7 +25,7 @@ internal static class TakeOverEtcdKeys
     /// The etcd key prefixes that are copied from the running cluster, in write order. The order matters, because a ControlPlaneNode
     /// without its Node counts as removed, and an object without its owner is garbage-collected.
     /// </summary>
-    public static IReadOnlyList<string> Folders { get; } = [WellKnownEtcdKeys.Revisions, .. OfNodes];
+    public static IReadOnlyList<string> Folders { get; } = [WellKnownEtcdKeys.Nodes, WellKnownEtcdKeys.Revisions, .. OfNodes];
 
     /// <summary>Whether --take-over replaces or drops an etcd key, so that the restore plan need not show the backup's value.</summary>
     public static bool Has(string key) =>
@@ -42,13 +41,13 @@ internal static class TakeOverEtcdKeys
 
     /// <summary>Returns the ordered etcd writes that give the restored cluster the running cluster's nodes and revocations.</summary>
     /// <param name="workers">The backup's workers.</param>
-    /// <param name="backupKeys">The etcd keys of the backup's security-related objects (<see cref="SecurityObjectHashes"/>).</param>
+    /// <param name="restoredKeys">The keys of the restored Nodes and security-related objects (<see cref="SecurityObjectHashes"/>).</param>
     /// <param name="present">The running cluster's values.</param>
     /// <param name="machine">The name and address of the node that runs the restore.</param>
     /// <exception cref="InvalidDataException">An object of cpctl can't be read.</exception>
     public static IEnumerable<TakeOverEtcdWrite> Writes(
         IEnumerable<ControlPlaneNode> workers,
-        IEnumerable<string> backupKeys,
+        IReadOnlyCollection<string> restoredKeys,
         IReadOnlyDictionary<string, byte[]> present,
         (string Name, string Ip) machine
     )
@@ -67,9 +66,11 @@ internal static class TakeOverEtcdKeys
         {
             yield return new(key, value, Overwrites: true);
         }
-        foreach (var key in backupKeys.Where(key => ObjectsKeptOnRestore.IsRevocable(key) && !present.ContainsKey(key)))
+        foreach (var key in restoredKeys.Where(key => ObjectsKeptOnRestore.IsRevocable(key) && !present.ContainsKey(key)))
             yield return new(key, null, Overwrites: true);
-        foreach (var folder in Folders)
+        foreach (var write in NodeWrites(restoredKeys, present, machine))
+            yield return write;
+        foreach (var folder in OfNodes.Prepend(WellKnownEtcdKeys.Revisions))
         {
             foreach (var (key, value) in present.Where(one => one.Key.StartsWith(folder, StringComparison.Ordinal)))
             {
@@ -86,12 +87,32 @@ internal static class TakeOverEtcdKeys
         }
     }
 
+    /// <summary>
+    /// Returns the writes that make the restored Nodes those of the running cluster, apart from this machine's. Deletions come first,
+    /// because each frees a pod subnet that a newer Node may have.
+    /// </summary>
+    /// <inheritdoc cref="Writes"/>
+    public static IEnumerable<TakeOverEtcdWrite> NodeWrites(
+        IEnumerable<string> restoredKeys,
+        IReadOnlyDictionary<string, byte[]> present,
+        (string Name, string Ip) machine
+    )
+    {
+        var own = ControlPlaneInSnapshot
+            .Of(present)
+            .Nodes.Where(node => RestoredSpec.Replaces(machine, node))
+            .Select(node => node.Metadata.Name)
+            .Append(machine.Name)
+            .Select(name => WellKnownEtcdKeys.Nodes + name);
+        return restoredKeys
+            .Where(key => !present.ContainsKey(key))
+            .Concat(present.Keys)
+            .Where(key => key.StartsWith(WellKnownEtcdKeys.Nodes, StringComparison.Ordinal))
+            .Except(own, StringComparer.Ordinal)
+            .Select(key => new TakeOverEtcdWrite(key, present.GetValueOrDefault(key), Overwrites: true));
+    }
+
     /// <summary>The properties of a node that an administrator changes by removing, replacing, promoting or reassigning it.</summary>
     private static (string? Uid, string? Role, string? Pool, bool IsEvicted) Standing(ControlPlaneNode? node) =>
         (node?.Metadata.Uid, node?.Spec.Role, node?.Spec.Pool, node?.Spec.Evict == true);
 }
-
-/// <summary>One write to the restored cluster's etcd while it takes over the nodes of the running cluster.</summary>
-/// <param name="Value">Null deletes the key.</param>
-/// <param name="Overwrites">False leaves an existing key as it is.</param>
-internal sealed record TakeOverEtcdWrite(string Key, byte[]? Value, bool Overwrites);

@@ -7,7 +7,6 @@ using Cpctl.Bootstrap.Install;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Database;
 using Cpctl.Etcd.Membership;
-using Cpctl.KubeClient.Resilience;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Phases;
 using Cpctl.Pki.Joining;
@@ -25,7 +24,6 @@ internal sealed class TakeOverNodesPhase(InstallContext installation, OpenedBack
 {
     private const string Nodes = "nodes";
     private const string SignalStep = "told";
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);
 
     public string Name => RestorePhaseNames.TakeOver;
 
@@ -38,12 +36,12 @@ internal sealed class TakeOverNodesPhase(InstallContext installation, OpenedBack
         if (installation.Journal.IsDone(Name, SignalStep))
             return;
         var wasTelling = installation.Journal.Last(Name, SignalStep) is not null;
-        pool.Refresh();
+        var steps = new OldEtcdStepRunner(installation, old, pool, Name, Own);
 
         // Copy the nodes first: an agent whose node is missing from the API leaves the cluster.
         if (
-            await StepAsync(Nodes, TakeNodesAsync, progress, cancellationToken)
-            && await StepAsync(SignalStep, SignalAsync, progress, cancellationToken)
+            await steps.RunAsync(Nodes, TakeNodesAsync, progress, cancellationToken)
+            && await steps.RunAsync(SignalStep, SignalAsync, progress, cancellationToken)
         )
         {
             return;
@@ -59,54 +57,9 @@ internal sealed class TakeOverNodesPhase(InstallContext installation, OpenedBack
 
         progress.Warn(
             $"The old cluster's etcd no longer answers, so {string.Join(", ", old.Running)} could not be told to yield. "
-                + "Keep them off, or run `cpctl reset` on them and join them again."
+                + "Keep them off, or run `cpctl reset` on them and join them again. Delete the Nodes of machines that do not return."
         );
     }
-
-    /// <returns>False if no etcd member of the old cluster completed the step within the time limit.</returns>
-    private async Task<bool> StepAsync(
-        string step,
-        Func<EtcdMemberClient, CancellationToken, Task<bool>> attempt,
-        IPhaseProgress progress,
-        CancellationToken cancellationToken
-    )
-    {
-        if (installation.Journal.IsDone(Name, step))
-            return true;
-        var started = installation.Time.GetTimestamp();
-        while (installation.Time.GetElapsedTime(started) < Limit)
-        {
-            foreach (var url in old.Members)
-            {
-                try
-                {
-                    if (!await IsOldAsync(pool.At(url), cancellationToken))
-                        continue;
-                    if (installation.Journal.Last(Name, step) is null)
-                        installation.Journal.Append(Name, step, PhaseJournalState.Started, url);
-                    if (!await attempt(pool.At(url), cancellationToken))
-                        continue;
-                    installation.Journal.Append(Name, step, PhaseJournalState.Done, url);
-                    return true;
-                }
-                catch (EtcdException e)
-                {
-                    progress.Report($"{step}: {e.Message}");
-                }
-            }
-
-            await Task.Delay(Polling.Interval, installation.Time, cancellationToken);
-        }
-
-        return false;
-    }
-
-    /// <summary>
-    /// Whether an etcd member still belongs to the old cluster. Compares cluster ids, because a node that has joined the restored cluster
-    /// responds at the same address.
-    /// </summary>
-    private async Task<bool> IsOldAsync(EtcdMemberClient member, CancellationToken cancellationToken) =>
-        (await member.StatusAsync(cancellationToken)).ClusterId != (await pool.At(Own).StatusAsync(cancellationToken)).ClusterId;
 
     /// <summary>
     /// Copies the Nodes, and the objects and settings that grant access, from the old cluster's etcd to the restored etcd.
@@ -145,16 +98,10 @@ internal sealed class TakeOverNodesPhase(InstallContext installation, OpenedBack
         }
 
         var backupKeys = SecurityObjectHashes.Read(backup.Bundle.Snapshot, cancellationToken).Hashes.Keys;
+        var restoredNodes = (await EtcdKeyValues.ReadAsync(own, [WellKnownEtcdKeys.Nodes], cancellationToken)).Values.Keys;
         var machine = (installation.Record.NodeName, installation.Record.NodeIp);
-        foreach (var (key, value, overwrites) in TakeOverEtcdKeys.Writes(backup.Facts.Workers, backupKeys, values, machine))
-        {
-            if (value is null)
-                await own.DeleteAsync(key, cancellationToken);
-            else if (overwrites)
-                await own.PutAsync(key, value, cancellationToken);
-            else
-                await own.PutIfUnchangedAsync(key, value, 0, cancellationToken);
-        }
+        foreach (var write in TakeOverEtcdKeys.Writes(backup.Facts.Workers, [.. backupKeys, .. restoredNodes], values, machine))
+            await write.ApplyAsync(own, cancellationToken);
 
         // Copy the old cluster's access settings into the restored ControlPlane; retry if the operator changes its status meanwhile.
         var (present, patch) = (values[WellKnownEtcdKeys.ControlPlane], installation.Record.Restored!.Patch);

@@ -6,6 +6,7 @@ namespace Cpctl.EndToEnd.Tests.Recovery;
 
 /// <summary>
 /// A cluster is restored on another machine while its old nodes still run. They stop serving, and so does one that was off and boots later.
+/// The new machine gets neither their pod subnets nor that of a worker that joined after the backup.
 /// </summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Soak")]
@@ -16,19 +17,17 @@ public sealed class TakeOverTests(FreshNodes nodes)
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task TakeOver_OldNodesRunAndOneIsOff_AllYieldAndJoin()
-    {
-        List<Node> old = [.. await Task.WhenAll(Enumerable.Range(1, 3).Select(i => nodes.AddAsync($"old{i}")))];
-        List<Node> all = [.. old, await nodes.AddAsync("heir")];
-        var heir = all[^1];
-        try
+    public Task TakeOver_OldNodesRunAndOneIsOff_AllYieldAndJoin() =>
+        nodes.WithNodesAsync(["old1", "old2", "old3", "heir", "late"], async added =>
         {
+            var (old, heir, late, all) = (added[..3], added[3], added[4], added[..4]);
             await nodes.Installer.BootstrapAsync(old[0], cancellationToken: Cancellation);
             await nodes.Installer.JoinAsync(old[0], old[1..], cancellationToken: Cancellation);
             await ControlPlaneHealth.IsWholeAsync(old);
             await old[0].KubectlAsync("create configmap kept --from-literal=value=1");
             await CarriedFiles.CarryBundleAsync(old[0], heir);
             await old[0].KubectlAsync("create configmap lost --from-literal=value=1");
+            await nodes.Installer.JoinAsync(old[0], [late], worker: true, Cancellation);
             await old[2].StopAsync(Cancellation);
 
             var plan = (await heir.CpctlAsync("restore", CarriedFiles.Bundle, "--identity", CarriedFiles.Key, "--take-over", "--dry-run"))
@@ -66,12 +65,10 @@ public sealed class TakeOverTests(FreshNodes nodes)
                 );
             }
 
+            var subnets = (await heir.KubectlAsync("get nodes -o jsonpath='{.items[*].spec.podCIDR}'")).Split(' ');
+            Assert.Equal(5, subnets.Length);
+            Assert.Distinct(subnets, StringComparer.Ordinal);
             foreach (var node in old)
                 Assert.Contains(await MemberFaults.ArchivedAsync(node), name => name.EndsWith("-etcd", StringComparison.Ordinal));
-        }
-        finally
-        {
-            await nodes.KeepEvidenceAndRemoveAsync(all);
-        }
-    }
+        });
 }

@@ -52,7 +52,11 @@ public sealed class TakeOverEtcdKeysTests
     [InlineData("secrets/cpctl-system/revision-8", true, "create")]
     [InlineData("secrets/cpctl-system/signers", true, null)]
     [InlineData("secrets/shop/password", false, null)]
-    public void Writes_KeyOfTheBackup_KeepsRevocations(string key, bool existsNow, string? write) =>
+    [InlineData("minions/w2", true, "put")]
+    [InlineData("minions/w2", false, "delete")]
+    [InlineData("minions/new", true, null)]
+    [InlineData("minions/new", false, null)]
+    public void Writes_RestoredKey_KeepsRevocationsAndTheOtherNodesAsTheyAreNow(string key, bool existsNow, string? write) =>
         Assert.Equal(
             write,
             Writes(existsNow ? [($"/registry/{key}", "")] : [], "new", $"/registry/{key}").GetValueOrDefault($"/registry/{key}")
@@ -73,11 +77,11 @@ public sealed class TakeOverEtcdKeysTests
         Assert.InRange(folders.IndexOf(owner), 0, folders.IndexOf(owned) - 1);
     }
 
-    private static Dictionary<string, string> Writes((string Key, string Value)[] present, string machine, params string[] backupKeys)
+    private static Dictionary<string, string> Writes((string Key, string Value)[] present, string machine, params string[] restoredKeys)
     {
         var backup = ControlPlaneInSnapshot.Of(Values([(Worker, """{"metadata":{"name":"w1","uid":"a"},"spec":{"role":"worker"}}""")]));
         return TakeOverEtcdKeys
-            .Writes(backup.Workers, backupKeys, Values(present), (machine, "10.0.0.9"))
+            .Writes(backup.Workers, restoredKeys, Values(present), (machine, "10.0.0.9"))
             .ToDictionary(
                 write => write.Key,
                 write =>
