@@ -24,7 +24,7 @@ internal sealed class HostCommandRunner(
         string limit = DefaultLimit
     )
     {
-        string[] arguments = ["LC_ALL=C", "DEBIAN_FRONTEND=noninteractive", "timeout", "--kill-after=10s", limit, .. command];
+        string[] arguments = ["DEBIAN_FRONTEND=noninteractive", "timeout", "--kill-after=10s", limit, .. command];
         progress?.BeginProgram(command, limit);
         var result = await run("env", arguments, cancellationToken);
         progress?.BeginFileAccess();

@@ -151,8 +151,8 @@ internal sealed class TestMachine : IDisposable
 
     private async Task<ProgramRunResult> RunAsync(string program, IReadOnlyList<string> arguments, CancellationToken cancellationToken)
     {
-        // After the variables, timeout(1), its option and its limit.
-        string[] command = [.. arguments.Skip(5)];
+        // After the variable, timeout(1), its option and its limit.
+        string[] command = [.. arguments.Skip(4)];
         if (await RunsInstead(command) is { } run)
             return run;
 

@@ -36,8 +36,8 @@ internal static class HostPrograms
 
         async Task LoopAsync(MachineServiceActivity progress)
         {
-            // The runner starts each command as "env VARIABLES timeout OPTION LIMIT COMMAND".
-            var programs = new HostCommandRunner((_, words, token) => RunAsync(process, [.. words.Skip(5)], token), progress);
+            // The runner starts each command as "env VARIABLE timeout OPTION LIMIT COMMAND".
+            var programs = new HostCommandRunner((_, words, token) => RunAsync(process, [.. words.Skip(4)], token), progress);
             var service = new MachineService(paths, programs, process.Log, process.Time);
             while (MachineJson.Load(paths.MachineRequestFile, MachineJson.Default.MachineServiceRequest) is { } request)
             {
