@@ -19,11 +19,9 @@ public sealed class ExpiredLeavesTests(FreshNodes fresh)
     public async Task Leaves_ExpiredWhileAllNodesWereOff_NodesComeBackByThemselves()
     {
         await fresh.AddLoadBalancerAsync();
-        Node[] nodes = [await fresh.AddAsync("off1"), await fresh.AddAsync("off2"), await fresh.AddAsync("off3")];
-        var worker = await fresh.AddAsync("offw");
-        Node[] all = [.. nodes, worker];
-        try
+        await fresh.WithNodesAsync(["off1", "off2", "off3", "offw"], async all =>
         {
+            var (nodes, worker) = (all[..3], all[3]);
             await fresh.Installer.BootstrapAsync(
                 nodes[0],
                 file => file["spec"]!["certificates"] = new JsonObject { ["leafValidity"] = "2m" },
@@ -57,11 +55,7 @@ public sealed class ExpiredLeavesTests(FreshNodes fresh)
             await Eventually.HoldsAsync("no agent to report an expired leaf", TimeSpan.FromMinutes(2), async () =>
                 (await LeavesAsync(nodes[0])).FirstOrDefault(leaf => (string?)leaf["state"] == "Expired")?.ToJsonString()
             );
-        }
-        finally
-        {
-            await fresh.KeepEvidenceAndRemoveAsync(all);
-        }
+        });
     }
 
     /// <summary>

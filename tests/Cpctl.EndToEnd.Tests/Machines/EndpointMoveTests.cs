@@ -20,16 +20,11 @@ public sealed class EndpointMoveTests(FreshNodes nodes)
     private string Address => nodes.VirtualAddressInstaller.VirtualAddress!;
 
     [Fact]
-    public async Task Endpoint_MovesUnderLoad_BadOnesAreNotUsedAndNoRequestFails()
-    {
-        var all = new List<Node>();
-        try
+    public Task Endpoint_MovesUnderLoad_BadOnesAreNotUsedAndNoRequestFails() =>
+        nodes.WithNodesAsync(["move1", "move2", "move3"], async all =>
         {
-            foreach (var name in new[] { "move1", "move2", "move3" })
-            {
-                all.Add(await nodes.AddAsync(name));
-                await all[^1].BashAsync($"echo '{Address} {Name}' >> /etc/hosts");
-            }
+            foreach (var node in all)
+                await node.BashAsync($"echo '{Address} {Name}' >> /etc/hosts");
 
             var first = all[0];
             await nodes.Installer.BootstrapAsync(
@@ -60,12 +55,7 @@ public sealed class EndpointMoveTests(FreshNodes nodes)
             await all[1].BashAsync($"ip route del prohibit {Address}");
             await SaysAsync(first, "EndpointReachable", "AsExpected: 3 of 3");
             Assert.Contains("EndpointUnreachable", await first.KubectlAsync("get events -A"), StringComparison.Ordinal);
-        }
-        finally
-        {
-            await nodes.KeepEvidenceAndRemoveAsync(all);
-        }
-    }
+        });
 
     private async Task MoveByCommandAsync(Node first)
     {
@@ -84,7 +74,7 @@ public sealed class EndpointMoveTests(FreshNodes nodes)
         await MoveAsync(first, 0, $"The endpoint is {Address}:6443.", Address, "--timeout", "4m");
     }
 
-    private async Task MoveByEditsAsync(List<Node> all)
+    private async Task MoveByEditsAsync(Node[] all)
     {
         var first = all[0];
         var edit = new ControlPlaneEdit(first);
@@ -116,7 +106,7 @@ public sealed class EndpointMoveTests(FreshNodes nodes)
         ).EnsureSuccess();
     }
 
-    private static Task UseAsync(List<Node> all, string host) => Eventually.HoldsAsync($"everything names {host}", Limit, async () =>
+    private static Task UseAsync(Node[] all, string host) => Eventually.HoldsAsync($"everything names {host}", Limit, async () =>
         {
             List<string> texts =
             [

@@ -26,10 +26,7 @@ public sealed class ScaleTests(FreshNodes fresh)
     public async Task Nodes_OneThreeFiveThree_VotersFollowAndNoWriteIsLost()
     {
         await fresh.AddLoadBalancerAsync();
-        var nodes = new List<Node>();
-        for (var number = 1; number <= 5; number++)
-            nodes.Add(await fresh.AddAsync($"scale{number}"));
-        try
+        await fresh.WithNodesAsync(["scale1", "scale2", "scale3", "scale4", "scale5"], async nodes =>
         {
             await fresh.Installer.BootstrapAsync(nodes[0], cancellationToken: Cancellation);
             await using var load = await ClusterLoad.StartAsync([nodes[0]], loadBalancer: null, Load, Cancellation);
@@ -42,31 +39,27 @@ public sealed class ScaleTests(FreshNodes fresh)
             );
             NothingIsLost.In(report);
             await HaveTheSameDataAsync(nodes[..3]);
-        }
-        finally
-        {
-            await fresh.KeepEvidenceAndRemoveAsync(nodes);
-        }
+        });
     }
 
     /// <summary>Joins the last two nodes of the list at once, and waits until all nodes are healthy etcd voters.</summary>
-    private async Task GrowAsync(List<Node> nodes)
+    private async Task GrowAsync(Node[] nodes)
     {
         await fresh.Installer.JoinAsync(nodes[0], nodes.TakeLast(2), cancellationToken: Cancellation);
         await Members.AreAsync(nodes[0], nodes, Settled);
         await ControlPlaneHealth.IsWholeAsync(nodes);
     }
 
-    private static async Task ShrinkAsync(List<Node> nodes, int to)
+    private static async Task ShrinkAsync(Node[] nodes, int to)
     {
-        for (var count = nodes.Count - 1; count >= to; count--)
+        for (var count = nodes.Length - 1; count >= to; count--)
         {
             (await nodes[0].CpctlAsync("node", "remove", nodes[count].Name)).EnsureSuccess();
             await Members.AreAsync(nodes[0], nodes.Take(count), Settled);
         }
     }
 
-    private static async Task HaveTheSameDataAsync(List<Node> nodes)
+    private static async Task HaveTheSameDataAsync(Node[] nodes)
     {
         await using var load = await ClusterLoad.StartAsync(nodes, loadBalancer: null, Load, Cancellation);
         NothingIsLost.In(await load.StopAsync(TimeSpan.Zero, Cancellation));

@@ -17,13 +17,10 @@ public sealed class InPlaceTests(FreshNodes nodes)
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task InPlace_OneNode_TwiceAndRefusals_IsWhatItWasThen()
-    {
-        var all = await InstallAsync(1);
-        var other = await nodes.AddAsync("back9");
-        try
+    public Task InPlace_OneNode_TwiceAndRefusals_IsWhatItWasThen() => nodes.WithNodesAsync(["back1", "back9"], async added =>
         {
-            var node = all[0];
+            var (all, node, other) = (added[..1], added[0], added[1]);
+            await InstallAsync(all);
             await FillAsync(node);
             var then = await ObjectsAsync(node);
             await node.BackUpWithNewKeyAsync(Key, Bundle);
@@ -50,20 +47,13 @@ public sealed class InPlaceTests(FreshNodes nodes)
             }
 
             Assert.Contains(await MemberFaults.ArchivedAsync(node), name => name.EndsWith("-etcd", StringComparison.Ordinal));
-        }
-        finally
-        {
-            all.Add(other);
-            await nodes.KeepEvidenceAndRemoveAsync(all);
-        }
-    }
+        });
 
     [Fact]
-    public async Task InPlace_ThreeNodesWatchedAndThenKilledInEveryPhase_NobodyMissesADeletionAndItFinishes()
-    {
-        var all = await InstallAsync(3);
-        try
+    public Task InPlace_ThreeNodesWatchedAndThenKilledInEveryPhase_NobodyMissesADeletionAndItFinishes() =>
+        nodes.WithNodesAsync(["back1", "back2", "back3"], async all =>
         {
+            await InstallAsync(all);
             var node = all[0]; // the node behind the endpoint
             await FillAsync(node);
             var then = await ObjectsAsync(node);
@@ -71,15 +61,10 @@ public sealed class InPlaceTests(FreshNodes nodes)
 
             await Log.Progress.StepAsync("a restore with workloads and informers", () => NobodyMissesADeletionAsync(all, then));
             await Log.Progress.StepAsync("a restore that is killed in every phase", () => KilledInEveryPhaseAsync(all, then));
-        }
-        finally
-        {
-            await nodes.KeepEvidenceAndRemoveAsync(all);
-        }
-    }
+        });
 
     /// <param name="then">The objects at the time of the backup.</param>
-    private static async Task NobodyMissesADeletionAsync(List<Node> all, string then)
+    private static async Task NobodyMissesADeletionAsync(Node[] all, string then)
     {
         var node = all[0];
         await ChangeAsync(node);
@@ -127,7 +112,7 @@ public sealed class InPlaceTests(FreshNodes nodes)
     }
 
     /// <param name="then">The objects at the time of the backup.</param>
-    private static async Task KilledInEveryPhaseAsync(List<Node> all, string then)
+    private static async Task KilledInEveryPhaseAsync(Node[] all, string then)
     {
         var node = all[0];
         await ChangeAsync(node);
@@ -248,13 +233,11 @@ public sealed class InPlaceTests(FreshNodes nodes)
 
     private static int Number(string write) => int.Parse(write[(write.LastIndexOf('-') + 1)..], CultureInfo.InvariantCulture);
 
-    private async Task<List<Node>> InstallAsync(int count)
+    private async Task InstallAsync(Node[] all)
     {
-        List<Node> all = [.. await Task.WhenAll(Enumerable.Range(1, count).Select(i => nodes.AddAsync($"back{i}")))];
         await nodes.Installer.BootstrapAsync(all[0], cancellationToken: Cancellation);
-        if (count > 1)
+        if (all.Length > 1)
             await nodes.Installer.JoinAsync(all[0], all[1..], cancellationToken: Cancellation);
         await ControlPlaneHealth.IsWholeAsync(all);
-        return all;
     }
 }
