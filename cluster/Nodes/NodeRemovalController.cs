@@ -91,7 +91,7 @@ public sealed partial class NodeRemovalController : KeyedController<string>
         if (
             _caches.Nodes.Get(null, name) is null
             && _caches.KubeNodes.Get(null, name) is { } registered
-            && !NodeRemovalPlan.IsFromOldCluster(registered, _caches.Nodes.List())
+            && !NodeRemovalPlan.IsFromOldCluster(registered, _caches.ControlPlanes.Get(null, ControlPlane.OnlyName))
             && await _eviction.IsEvictedAsync(name, cancellationToken)
         )
         {

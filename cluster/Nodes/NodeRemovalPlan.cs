@@ -65,12 +65,13 @@ internal static class NodeRemovalPlan
         && (node.Spec.Leave == true || node.Spec.ReplacedBy is not null || node.Spec.RegisterNode is not null || !isRegistered);
 
     /// <summary>
-    /// Whether a Node is older than all control-plane nodes. A take-over copies such Nodes before their ControlPlaneNodes, so one that has
-    /// an evicted node's name may have joined again.
+    /// Whether a take-over has copied the Node. It copies Nodes before their ControlPlaneNodes, so one that has an evicted node's name may
+    /// have joined again. This compares times, because a compromised kubelet could forge a mark on its Node.
     /// </summary>
-    public static bool IsFromOldCluster(KubeNode registered, IEnumerable<ControlPlaneNode> nodes) =>
-        registered.Metadata.CreationTimestamp
-        < nodes.Where(node => node.Spec.Role == NodeRoles.ControlPlane).Min(node => node.Metadata.CreationTimestamp);
+    public static bool IsFromOldCluster(KubeNode registered, ControlPlane? controlPlane) =>
+        controlPlane?.Metadata.Annotations?.GetValueOrDefault(WellKnownNames.NodesCopiedAnnotation) is { } text
+        && CompactTime.TryParseSeconds(text, out var copied)
+        && registered.Metadata.CreationTimestamp <= copied;
 
     private static NodeRemovalStep Replaced(
         string successor,

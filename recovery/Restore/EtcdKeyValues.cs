@@ -5,7 +5,7 @@ namespace Cpctl.Recovery.Restore;
 /// <summary>The values under some key prefixes of a running etcd, all read at one revision.</summary>
 internal sealed record EtcdKeyValues(long Revision, IReadOnlyDictionary<string, byte[]> Values)
 {
-    private const int Page = 500;
+    public const int Page = 500;
 
     /// <exception cref="EtcdException">The member or its quorum does not answer.</exception>
     public static async Task<EtcdKeyValues> ReadAsync(

@@ -53,6 +53,9 @@ public static class WellKnownNames
     /// <summary>Set on the ControlPlane by <c>cpctl eject</c>: cpctl's agents will stop for good, so nothing may rely on them.</summary>
     public const string EjectingAnnotation = "cpctl.dev/ejecting";
 
+    /// <summary>On the ControlPlane: when <c>cpctl restore --take-over</c> first copied the old cluster's Nodes.</summary>
+    public const string NodesCopiedAnnotation = "cpctl.dev/nodes-copied-at";
+
     /// <summary>
     /// The annotation that binds a single-use bootstrap token to the first node that used it, by the fingerprint of that node's key. A node
     /// with another key can't use the token.

@@ -1,3 +1,4 @@
+using Cpctl.Api.Contract;
 using Cpctl.Bootstrap.Install;
 using Cpctl.Etcd.Client;
 using Cpctl.KubeClient.Resilience;
@@ -15,6 +16,7 @@ internal sealed class OldEtcdStepRunner(InstallContext installation, ReplacedClu
 
     /// <param name="attempt">Receives the old member; returns false to be repeated.</param>
     /// <returns>False if no etcd member of the old cluster completed the step within the time limit.</returns>
+    /// <exception cref="CpctlException">It was the restored etcd that failed at the time limit.</exception>
     public async Task<bool> RunAsync(
         string step,
         Func<EtcdMemberClient, CancellationToken, Task<bool>> attempt,
@@ -25,32 +27,38 @@ internal sealed class OldEtcdStepRunner(InstallContext installation, ReplacedClu
         if (installation.Journal.IsDone(phase, step))
             return true;
         pool.Refresh();
-        var started = installation.Time.GetTimestamp();
-        while (installation.Time.GetElapsedTime(started) < Limit)
+        EtcdException? ownFailure = null;
+        var missing = await new Polling(installation.Time).TryUntilAsync(Limit, TryMembersAsync, report: null, cancellationToken);
+        if (missing is not null && ownFailure is not null)
+            throw new CpctlException(ExitCode.Failed, "the restored etcd fails", ownFailure.Message, "Run the same command again.");
+        return missing is null;
+
+        async Task<string?> TryMembersAsync(CancellationToken token)
         {
+            ownFailure = null;
             foreach (var url in old.Members)
             {
                 try
                 {
-                    if (!await IsOldAsync(pool.At(url), cancellationToken))
+                    if (!await IsOldAsync(pool.At(url), token))
                         continue;
                     if (installation.Journal.Last(phase, step) is null)
                         installation.Journal.Append(phase, step, PhaseJournalState.Started, url);
-                    if (!await attempt(pool.At(url), cancellationToken))
+                    if (!await attempt(pool.At(url), token))
                         continue;
                     installation.Journal.Append(phase, step, PhaseJournalState.Done, url);
-                    return true;
+                    return null;
                 }
                 catch (EtcdException e)
                 {
                     progress.Report($"{step}: {e.Message}");
+                    if (e.Endpoint == new Uri(ownUrl))
+                        ownFailure = e;
                 }
             }
 
-            await Task.Delay(Polling.Interval, installation.Time, cancellationToken);
+            return "no member has completed the step";
         }
-
-        return false;
     }
 
     /// <summary>

@@ -1,3 +1,5 @@
+using Cpctl.Api.Contract.Resources;
+using Cpctl.Api.Contract.Text;
 using Cpctl.Bootstrap.Install;
 using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Database;
@@ -36,6 +38,9 @@ internal sealed class ReservePodSubnetsPhase(InstallContext installation, Replac
         var machine = (installation.Record.NodeName, installation.Record.NodeIp);
         foreach (var write in TakeOverEtcdKeys.NodeWrites(restored.Values.Keys, values, machine))
             await write.ApplyAsync(pool.At(Own), cancellationToken);
-        return true;
+
+        // The API server starts in the next phase, so a Node that a kubelet registers here is newer than this.
+        var now = CompactTime.Seconds(installation.Time.GetUtcNow());
+        return await ControlPlaneAnnotator.TrySetAsync(pool.At(Own), WellKnownNames.NodesCopiedAnnotation, now, cancellationToken);
     }
 }

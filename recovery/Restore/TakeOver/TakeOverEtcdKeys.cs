@@ -11,7 +11,10 @@ namespace Cpctl.Recovery.Restore.TakeOver;
 /// </summary>
 internal static class TakeOverEtcdKeys
 {
-    /// <summary>The prefixes of the etcd keys that end in a node's name, other than its Node's.</summary>
+    /// <summary>
+    /// The prefixes of the etcd keys that end in a node's name, other than its Node's. They are written in this order and after the Nodes,
+    /// because a ControlPlaneNode without its Node counts as removed, and an object without its owner is garbage-collected.
+    /// </summary>
     private static readonly string[] OfNodes =
     [
         WellKnownEtcdKeys.CsiNodes,
@@ -21,10 +24,7 @@ internal static class TakeOverEtcdKeys
         WellKnownEtcdKeys.ClusterRoleBindings + "cpctl:agent:",
     ];
 
-    /// <summary>
-    /// The etcd key prefixes that are copied from the running cluster, in write order. The order matters, because a ControlPlaneNode
-    /// without its Node counts as removed, and an object without its owner is garbage-collected.
-    /// </summary>
+    /// <summary>The etcd key prefixes of the nodes and revisions that are copied from the running cluster.</summary>
     public static IReadOnlyList<string> Folders { get; } = [WellKnownEtcdKeys.Nodes, WellKnownEtcdKeys.Revisions, .. OfNodes];
 
     /// <summary>Whether --take-over replaces or drops an etcd key, so that the restore plan need not show the backup's value.</summary>
@@ -41,22 +41,28 @@ internal static class TakeOverEtcdKeys
 
     /// <summary>Returns the ordered etcd writes that give the restored cluster the running cluster's nodes and revocations.</summary>
     /// <param name="workers">The backup's workers.</param>
-    /// <param name="restoredKeys">The keys of the restored Nodes and security-related objects (<see cref="SecurityObjectHashes"/>).</param>
+    /// <param name="backupKeys">The keys of the backup's security-related objects (<see cref="SecurityObjectHashes"/>).</param>
+    /// <param name="created">The create revisions of the restored cluster's Nodes and ControlPlaneNodes, by key.</param>
     /// <param name="present">The running cluster's values.</param>
     /// <param name="machine">The name and address of the node that runs the restore.</param>
     /// <exception cref="InvalidDataException">An object of cpctl can't be read.</exception>
     public static IEnumerable<TakeOverEtcdWrite> Writes(
         IEnumerable<ControlPlaneNode> workers,
-        IReadOnlyCollection<string> restoredKeys,
+        IEnumerable<string> backupKeys,
+        IReadOnlyDictionary<string, long> created,
         IReadOnlyDictionary<string, byte[]> present,
         (string Name, string Ip) machine
     )
     {
         var nodes = ControlPlaneInSnapshot.Of(present).Nodes.ToDictionary(node => node.Metadata.Name ?? "", StringComparer.Ordinal);
+
+        // What is newer than this machine's ControlPlaneNode has joined the restored cluster, during an interruption, and stays.
+        var installed = created.GetValueOrDefault(WellKnownEtcdKeys.ControlPlaneNodes + machine.Name, long.MaxValue);
+        bool HasJoined(string key) => created.GetValueOrDefault(key) > installed && !present.ContainsKey(key);
         var changed = workers
             .Where(worker => Standing(worker) != Standing(nodes.GetValueOrDefault(worker.Metadata.Name ?? "")))
             .Select(worker => worker.Metadata.Name ?? "")
-            .Where(name => name != machine.Name)
+            .Where(name => name != machine.Name && !HasJoined(WellKnownEtcdKeys.ControlPlaneNodes + name))
             .ToHashSet(StringComparer.Ordinal);
 
         // Copy the records of revoked access before the nodes, so that the restored cluster never trusts an evicted node.
@@ -66,9 +72,9 @@ internal static class TakeOverEtcdKeys
         {
             yield return new(key, value, Overwrites: true);
         }
-        foreach (var key in restoredKeys.Where(key => ObjectsKeptOnRestore.IsRevocable(key) && !present.ContainsKey(key)))
+        foreach (var key in backupKeys.Where(key => ObjectsKeptOnRestore.IsRevocable(key) && !present.ContainsKey(key)))
             yield return new(key, null, Overwrites: true);
-        foreach (var write in NodeWrites(restoredKeys, present, machine))
+        foreach (var write in NodeWrites(created.Keys.Where(key => !HasJoined(key)), present, machine))
             yield return write;
         foreach (var folder in OfNodes.Prepend(WellKnownEtcdKeys.Revisions))
         {
@@ -91,6 +97,7 @@ internal static class TakeOverEtcdKeys
     /// Returns the writes that make the restored Nodes those of the running cluster, apart from this machine's. Deletions come first,
     /// because each frees a pod subnet that a newer Node may have.
     /// </summary>
+    /// <param name="restoredKeys">The keys of the restored Nodes that are deleted if the running cluster lacks them.</param>
     /// <inheritdoc cref="Writes"/>
     public static IEnumerable<TakeOverEtcdWrite> NodeWrites(
         IEnumerable<string> restoredKeys,

@@ -1,5 +1,3 @@
-using System.Text;
-using System.Text.Json.Nodes;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
@@ -98,9 +96,16 @@ internal sealed class TakeOverNodesPhase(InstallContext installation, OpenedBack
         }
 
         var backupKeys = SecurityObjectHashes.Read(backup.Bundle.Snapshot, cancellationToken).Hashes.Keys;
-        var restoredNodes = (await EtcdKeyValues.ReadAsync(own, [WellKnownEtcdKeys.Nodes], cancellationToken)).Values.Keys;
+        var created = new Dictionary<string, long>(StringComparer.Ordinal);
+        await EtcdKeyValues.VisitAsync(
+            own,
+            [WellKnownEtcdKeys.Nodes, WellKnownEtcdKeys.ControlPlaneNodes],
+            EtcdKeyValues.Page,
+            value => created[value.Key] = value.CreateRevision,
+            cancellationToken
+        );
         var machine = (installation.Record.NodeName, installation.Record.NodeIp);
-        foreach (var write in TakeOverEtcdKeys.Writes(backup.Facts.Workers, [.. backupKeys, .. restoredNodes], values, machine))
+        foreach (var write in TakeOverEtcdKeys.Writes(backup.Facts.Workers, backupKeys, created, values, machine))
             await write.ApplyAsync(own, cancellationToken);
 
         // Copy the old cluster's access settings into the restored ControlPlane; retry if the operator changes its status meanwhile.
@@ -117,31 +122,13 @@ internal sealed class TakeOverNodesPhase(InstallContext installation, OpenedBack
     }
 
     /// <returns>Whether the signal to switch clusters was written to the old ControlPlane; false after a conflicting write.</returns>
-    private async Task<bool> SignalAsync(EtcdMemberClient member, CancellationToken cancellationToken)
+    private Task<bool> SignalAsync(EtcdMemberClient member, CancellationToken cancellationToken)
     {
         var successor = new ReplacementClusterInfo(
             installation.Record.Restored!.Epoch,
             Own,
             installation.Node.Endpoint(ComponentPorts.ApiServer)
         );
-        if (
-            await member.GetAsync(WellKnownEtcdKeys.ControlPlane, cancellationToken) is not { } stored
-            || StrictJson.Parse(stored.Value.Span) is not JsonObject controlPlane
-        )
-        {
-            return false;
-        }
-        var metadata = controlPlane["metadata"]!.AsObject();
-        if (metadata["annotations"] is not JsonObject annotations)
-            metadata["annotations"] = annotations = [];
-        annotations[ReplacementClusterInfo.Annotation] = successor.ToText();
-        return (
-            await member.PutIfUnchangedAsync(
-                WellKnownEtcdKeys.ControlPlane,
-                Encoding.UTF8.GetBytes(controlPlane.ToJsonString() + "\n"),
-                stored.ModRevision,
-                cancellationToken
-            )
-        ).Succeeded;
+        return ControlPlaneAnnotator.TrySetAsync(member, ReplacementClusterInfo.Annotation, successor.ToText(), cancellationToken);
     }
 }

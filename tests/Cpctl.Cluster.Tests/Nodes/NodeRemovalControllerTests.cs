@@ -3,6 +3,8 @@ using Cpctl.Api.Contract.Resources;
 using Cpctl.Cluster.Nodes;
 using Cpctl.KubeClient;
 using Cpctl.KubeClient.Runtime;
+using Cpctl.Pki.Joining;
+using Cpctl.StaticPods.Caches;
 using Cpctl.TestSupport;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -43,15 +45,7 @@ public sealed class NodeRemovalControllerTests
 
         await _cluster.WithAsync(async caches =>
         {
-            using var controller = new NodeRemovalController(
-                api.For(NodeRemovalController.Declaration),
-                new EventRecorder(api, "cpctl-operator", "cp1", _cluster.Time, NullLogger.Instance),
-                new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes),
-                (_, _) => Task.FromResult(_cluster.Etcd),
-                () => throw new InvalidOperationException("A worker's removal needs no signers."),
-                _cluster.Time,
-                NullLogger<NodeRemovalController>.Instance
-            );
+            using var controller = Controller(caches);
             await Assert.ThrowsAnyAsync<OperationCanceledException>(() => controller.RunAsync(stop.Token));
         });
 
@@ -59,4 +53,47 @@ public sealed class NodeRemovalControllerTests
         Assert.Equal(deleted.Split(' '), deletions.Take(deleted.Split(' ').Length).Select(write => write.Split('/')[^2]));
         Assert.Equal(["NodeRemoved"], api.EventReasons);
     }
+
+    [Theory]
+    [InlineData(null, false)]
+    [InlineData("19691231T235959Z", false)]
+    [InlineData("19700101T000000Z", true)]
+    public async Task Reconcile_NodeWithAnEvictedName_StaysOnlyIfATakeOverCopiedIt(string? copiedAt, bool stays)
+    {
+        var (api, cancel) = (_cluster.Kubernetes, TestContext.Current.CancellationToken);
+        var annotations = copiedAt is null ? null : new Dictionary<string, string> { [WellKnownNames.NodesCopiedAnnotation] = copiedAt };
+        var cluster = new ObjectMeta { Name = "cluster", Annotations = annotations };
+        var node = new ObjectMeta { Name = "w1", CreationTimestamp = DateTimeOffset.UnixEpoch };
+        api.Put(ResourceTypes.ControlPlanes, new() { Metadata = cluster });
+        api.Put(ResourceTypes.Nodes, new() { Metadata = node });
+        await new EvictedNodes(api).PutAsync(
+            new()
+            {
+                Name = "w1",
+                Uid = "u1",
+                Role = NodeRoles.Worker,
+                EvictedAt = default,
+            },
+            cancel
+        );
+
+        await _cluster.WithAsync(async caches =>
+        {
+            using var controller = Controller(caches);
+            await controller.ReconcileAsync("w1", cancel);
+        });
+
+        Assert.Equal(stays, await api.TryGetAsync(ResourceTypes.Nodes, null, "w1", cancel) is not null);
+    }
+
+    private NodeRemovalController Controller(ClusterCaches caches) =>
+        new(
+            _cluster.Kubernetes.For(NodeRemovalController.Declaration),
+            new EventRecorder(_cluster.Kubernetes, "cpctl-operator", "cp1", _cluster.Time, NullLogger.Instance),
+            new(caches.ControlPlanes, caches.Nodes, caches.KubeNodes),
+            (_, _) => Task.FromResult(_cluster.Etcd),
+            () => throw new InvalidOperationException("A worker's removal needs no signers."),
+            _cluster.Time,
+            NullLogger<NodeRemovalController>.Instance
+        );
 }

@@ -13,15 +13,6 @@ public sealed class NodeRemovalPlanTests
     [Fact]
     public void Next_NothingIsAsked_Stays() => Assert.IsType<NodeRemovalStep.KeepNode>(Next(Node(1), true, View(1, 2, 3)));
 
-    [Theory]
-    [InlineData(-1, true)]
-    [InlineData(0, false)]
-    public void IsFromOldCluster_OnlyIfOlderThanTheOldestControlPlaneNode(int days, bool expected)
-    {
-        var nodes = Enumerable.Range(0, 2).Select(day => Node(1) with { Metadata = new() { CreationTimestamp = Now.AddDays(day) } });
-        Assert.Equal(expected, NodeRemovalPlan.IsFromOldCluster(new() { Metadata = { CreationTimestamp = Now.AddDays(days) } }, nodes));
-    }
-
     [Fact]
     public void Next_NoQuorumAnswers_DecidesNothing()
     {

@@ -6,7 +6,7 @@ namespace Cpctl.EndToEnd.Tests.Recovery;
 
 /// <summary>
 /// A cluster is restored on another machine while its old nodes still run. They stop serving, and so does one that was off and boots later.
-/// The new machine gets neither their pod subnets nor that of a worker that joined after the backup.
+/// The new machine gets neither their pod subnets nor that of a worker that joined after the backup. A Node registered meanwhile stays.
 /// </summary>
 [Collection(FreshNodes.Collection)]
 [Trait("Category", "Soak")]
@@ -41,6 +41,7 @@ public sealed class TakeOverTests(FreshNodes nodes)
             await heir.KillAtAsync("bootstrap", "agent", Command);
             await old[1].KubectlAsync("get configmap lost");
             Assert.Empty(await old[1].KubectlAsync("get node heir --ignore-not-found"));
+            await heir.KubectlAsync("""create -f - <<< '{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "meanwhile"}}'""");
             await heir.KillAtAsync("bootstrap", "take-over", Command);
 
             var started = TimeProvider.System.GetTimestamp();
@@ -66,7 +67,7 @@ public sealed class TakeOverTests(FreshNodes nodes)
             }
 
             var subnets = (await heir.KubectlAsync("get nodes -o jsonpath='{.items[*].spec.podCIDR}'")).Split(' ');
-            Assert.Equal(5, subnets.Length);
+            Assert.Equal(6, subnets.Length);
             Assert.Distinct(subnets, StringComparer.Ordinal);
             foreach (var node in old)
                 Assert.Contains(await MemberFaults.ArchivedAsync(node), name => name.EndsWith("-etcd", StringComparison.Ordinal));

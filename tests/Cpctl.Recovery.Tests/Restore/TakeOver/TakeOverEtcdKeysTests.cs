@@ -8,7 +8,8 @@ namespace Cpctl.Recovery.Tests.Restore.TakeOver;
 [Trait("Category", "Unit")]
 public sealed class TakeOverEtcdKeysTests
 {
-    private const string Worker = "/registry/cpctl.dev/controlplanenodes/w1";
+    private const string Folder = "/registry/cpctl.dev/controlplanenodes/";
+    private const string Worker = Folder + "w1";
 
     [Fact]
     public void Edit_ANode_ComesWithoutWhatItWasAskedToDo()
@@ -62,26 +63,29 @@ public sealed class TakeOverEtcdKeysTests
             Writes(existsNow ? [($"/registry/{key}", "")] : [], "new", $"/registry/{key}").GetValueOrDefault($"/registry/{key}")
         );
 
-    /// <summary>
-    /// A ControlPlaneNode whose Node is missing counts as removed; the rights of an agent belong to its ControlPlaneNode and go when that
-    /// is missing.
-    /// </summary>
-    [Theory]
-    [InlineData("/registry/minions/", "/registry/cpctl.dev/controlplanenodes/")]
-    [InlineData("/registry/minions/", "/registry/csinodes/")]
-    [InlineData("/registry/cpctl.dev/controlplanenodes/", "/registry/clusterroles/cpctl:agent:")]
-    [InlineData("/registry/cpctl.dev/controlplanenodes/", "/registry/clusterrolebindings/cpctl:agent:")]
-    public void Folders_OwnersComeBeforeWhatTheyOwn(string owner, string owned)
+    [Fact]
+    public void Writes_NodesThatJoinedTheRestoredCluster_Stay() =>
+        Assert.Equal(
+            ["/registry/minions/gone"],
+            Writes([], "new", "/registry/minions/gone", $"{Folder}new", "/registry/minions/w1", Worker, "/registry/minions/w2").Keys
+        );
+
+    [Fact]
+    public void Writes_SubnetsAreFreedFirstAndOwnersComeBeforeWhatTheyOwn()
     {
-        var folders = TakeOverEtcdKeys.Folders.ToList();
-        Assert.InRange(folders.IndexOf(owner), 0, folders.IndexOf(owned) - 1);
+        string[] order = ["minions/w1", "csinodes/w1", "cpctl.dev/controlplanenodes/w1", "clusterrolebindings/cpctl:agent:w1"];
+        order = [.. order.Select(key => $"/registry/{key}")];
+        var writes = Writes([.. Enumerable.Reverse(order).Select(key => (key, "{}"))], "new", "/registry/minions/w2");
+        Assert.Equal(["/registry/minions/w2", .. order], writes.Keys.Take(order.Length + 1));
     }
 
+    /// <param name="restoredKeys">In the order of their creation.</param>
     private static Dictionary<string, string> Writes((string Key, string Value)[] present, string machine, params string[] restoredKeys)
     {
         var backup = ControlPlaneInSnapshot.Of(Values([(Worker, """{"metadata":{"name":"w1","uid":"a"},"spec":{"role":"worker"}}""")]));
+        var created = restoredKeys.ToDictionary(key => key, key => (long)Array.IndexOf(restoredKeys, key), StringComparer.Ordinal);
         return TakeOverEtcdKeys
-            .Writes(backup.Workers, restoredKeys, Values(present), (machine, "10.0.0.9"))
+            .Writes(backup.Workers, restoredKeys, created, Values(present), (machine, "10.0.0.9"))
             .ToDictionary(
                 write => write.Key,
                 write =>
