@@ -77,7 +77,7 @@ internal sealed partial class KeyRotator(
 
         if (moved is not null)
         {
-            if (!await published.ReplaceAsync(secret, signers, moved, cancellationToken))
+            if (!await published.ReplaceAsync(context, secret, moved, cancellationToken))
             {
                 // The Secret with the keys changed because a node joined or left; requeue to decide again with the new set of nodes.
                 return ReconcileResult.After(TimeSpan.FromMilliseconds(100));

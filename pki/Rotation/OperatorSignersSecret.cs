@@ -69,13 +69,20 @@ internal sealed partial class OperatorSignersSecret(
     /// <summary>Publishes the updated CAs and keys of the cluster to every control-plane node that was not evicted.</summary>
     /// <returns>False when the Secret has changed since it was read.</returns>
     /// <exception cref="InvalidOperationException">A node has no copy in the Secret, so it could never get the updated keys.</exception>
-    internal async Task<bool> ReplaceAsync(Secret secret, SignerSet signers, SignerSet next, CancellationToken cancellationToken)
+    internal async Task<bool> ReplaceAsync(RotationContext context, Secret secret, SignerSet next, CancellationToken cancellationToken)
     {
+        var signers = context.Signers;
         var boxes = SignersSecretStore.VerifiedBoxes(secret, signers);
+
+        // A deleted ControlPlaneNode returns only when its node reaches the API, so until then only its etcd member shows that it exists.
+        var votersWithoutObject = (context.ControlPlane.Status?.Etcd?.Members ?? [])
+            .Where(member => !member.IsLearner && nodes.Get(null, member.Name) is null)
+            .Select(member => member.Name);
         var without = nodes
             .List()
             .Where(one => one.Spec is { Role: NodeRoles.ControlPlane, Leave: not true })
             .Select(one => one.Metadata.Name!)
+            .Concat(votersWithoutObject)
             .FirstOrDefault(name => !boxes.ContainsKey(name));
         return without is null
             ? await _sealed.ReplaceAsync(secret, signers, next, await _evicted.ListAsync(cancellationToken), cancellationToken)

@@ -11,17 +11,25 @@ namespace Cpctl.Agent.Tests.Rotation;
 [Trait("Category", "Long")]
 public sealed class RotationControllerTests
 {
-    [Fact]
-    public async Task Rotate_SecretWasRecreatedWithoutANode_PublishesNothingUntilTheNodeHasItsCopy()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Rotate_SecretWasRecreatedWithoutANode_PublishesNothingUntilTheNodeHasItsCopy(bool isObjectGone)
     {
         using var simulation = await SimulatedRotation.CreateAsync(2);
         var (api, token) = (simulation.Cluster.Kubernetes, TestContext.Current.CancellationToken);
         await api.DeleteAsync(ResourceTypes.Secrets, WellKnownNames.SystemNamespace, WellKnownNames.SignersSecret, token);
+        var (plane, cp2) = (simulation.Cluster.ControlPlane, api.Get(ResourceTypes.ControlPlaneNodes, null, "cp2"));
+        var etcd = new EtcdClusterStatus { Members = [new() { Name = "cp2" }] };
+        api.Put(ResourceTypes.ControlPlanes, plane with { Status = (plane.Status ?? new()) with { Etcd = isObjectGone ? etcd : null } });
+        if (isObjectGone)
+            await api.DeleteAsync(ResourceTypes.ControlPlaneNodes, null, "cp2", token);
         simulation.Request(RotationName.FrontProxy);
 
         var refusal = await Assert.ThrowsAsync<InvalidOperationException>(simulation.RotateAsync);
 
         Assert.Contains("has no copy for cp2", refusal.Message, StringComparison.Ordinal);
+        api.Put(ResourceTypes.ControlPlaneNodes, cp2);
         var late = simulation.Nodes[1];
         using var key = late.Key;
         Assert.True(await new SignersSecretStore(api).PutAsync(late.Signers, late.Name, key.PublicKey, token));
