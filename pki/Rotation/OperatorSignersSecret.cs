@@ -73,13 +73,13 @@ internal sealed partial class OperatorSignersSecret(
     {
         var signers = context.Signers;
         var boxes = SignersSecretStore.VerifiedBoxes(secret, signers);
+        var known = nodes.List();
 
         // A deleted ControlPlaneNode returns only when its node reaches the API, so until then only its etcd member shows that it exists.
         var votersWithoutObject = (context.ControlPlane.Status?.Etcd?.Members ?? [])
-            .Where(member => !member.IsLearner && nodes.Get(null, member.Name) is null)
+            .Where(member => !member.IsLearner && known.All(one => one.Metadata.Name != member.Name))
             .Select(member => member.Name);
-        var without = nodes
-            .List()
+        var without = known
             .Where(one => one.Spec is { Role: NodeRoles.ControlPlane, Leave: not true })
             .Select(one => one.Metadata.Name!)
             .Concat(votersWithoutObject)
