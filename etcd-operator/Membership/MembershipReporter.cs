@@ -18,6 +18,7 @@ internal sealed partial class MembershipReporter(IKubernetesClient client, Event
     private static readonly TimeSpan PublishWaitAfter = TimeSpan.FromSeconds(3);
 
     private string? _lastWait;
+    private MembershipStep? _failed;
     private (string WithoutDetails, string Reason, long Since)? _pending;
 
     internal async Task StatusAsync(
@@ -53,7 +54,16 @@ internal sealed partial class MembershipReporter(IKubernetesClient client, Event
         }
     }
 
-    internal void Settled() => _lastWait = null;
+    /// <summary>
+    /// Reports the last failed step as done if the view shows its result. etcd can apply a change and lose the answer, as when a member
+    /// removes itself and stops.
+    /// </summary>
+    internal Task ConfirmAsync(ClusterView view, ControlPlane controlPlane, CancellationToken cancellationToken) =>
+        view.IsLinearizable && _failed is { } step && step.IsDoneIn(view)
+            ? DoneAsync(step, controlPlane, cancellationToken)
+            : Task.CompletedTask;
+
+    internal void Settled() => (_lastWait, _failed) = (null, null);
 
     /// <summary>Logs why a membership change has to wait. The same reason is logged once, not four times a second.</summary>
     internal void Waiting(string reason)
@@ -72,6 +82,7 @@ internal sealed partial class MembershipReporter(IKubernetesClient client, Event
     {
         var text = $"{MembershipStepFormatter.Of(step)}: {error.Failure}: {error.Message}";
         TrackedWorkAttempt.Fail(text);
+        _failed = step;
         if (!string.Equals(_lastWait, text, StringComparison.Ordinal))
         {
             LogRefused(logger, MembershipStepFormatter.Of(step), error.Failure, error.Message);
@@ -81,7 +92,7 @@ internal sealed partial class MembershipReporter(IKubernetesClient client, Event
 
     internal Task DoneAsync(MembershipStep step, ControlPlane controlPlane, CancellationToken cancellationToken)
     {
-        _lastWait = null;
+        Settled();
         var text = MembershipStepFormatter.Of(step);
         LogDone(logger, text);
         var severity = step is MembershipStep.RemoveStaleLearner ? EventSeverity.Warning : EventSeverity.Normal;

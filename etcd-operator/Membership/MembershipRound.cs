@@ -81,6 +81,7 @@ internal sealed class MembershipRound(
             return MembershipReconcileResult.Pending;
         }
 
+        await _reporter.ConfirmAsync(view, controlPlane, cancellationToken);
         var requests = MemberRequestReader.Read(nodes, view) with { Release = release };
         if (view.Voters.Any(voter => !voter.IsHealthy && requests.Of(voter, view) is null))
             requests = requests with { MayLackNodes = await MayLackNodesAsync(cancellationToken) };

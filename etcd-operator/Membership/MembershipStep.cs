@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Etcd.Observation;
 
 namespace Cpctl.Etcd.Membership;
 
@@ -6,6 +7,21 @@ namespace Cpctl.Etcd.Membership;
 internal abstract record MembershipStep
 {
     private MembershipStep() { }
+
+    /// <summary>Whether the view shows the result of this step.</summary>
+    internal bool IsDoneIn(ClusterView view) =>
+        this switch
+        {
+            AddLearner add => view.FindByPeerUrl(add.PeerUrl) is not null,
+            UpdatePeerUrl update => view.FindByPeerUrl(update.PeerUrl)?.Id == update.MemberId,
+            Promote promote => view.Find(promote.MemberId) is { IsVoter: true },
+            MoveLeader move => view.Leader?.Id == move.To,
+            RemoveStaleLearner stale => view.Find(stale.MemberId) is null,
+            RemoveVoter remove => view.Find(remove.MemberId) is null,
+            EnableDowngrade => view.DowngradeTo is not null,
+            CancelDowngrade => view.DowngradeTo is null,
+            _ => false,
+        };
 
     /// <summary>etcd's member list needs no change.</summary>
     public sealed record Nothing : MembershipStep;

@@ -1,4 +1,5 @@
 using Cpctl.Api.Contract.Resources;
+using Cpctl.Etcd.Client;
 using Cpctl.Etcd.Membership;
 using Cpctl.KubeClient.Runtime;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -50,6 +51,21 @@ public sealed class MembershipReporterTests
         await TellAsync("the learner of cp4 has not started yet");
 
         Assert.Null(Pending());
+    }
+
+    [Fact]
+    public async Task Confirm_AnswerToARemovalWasLost_RecordsItsEventOnceAQuorumShowsIt()
+    {
+        var (lost, removed) = (new EtcdException(EtcdFailureKind.Unreachable, new(Views.PeerUrl(3)), "reset"), Views.Of(Views.Voter(1)));
+        _reporter.Refused(new MembershipStep.RemoveVoter(3, "cp3", "it leaves"), lost);
+
+        foreach (var (view, count) in new[] { (Views.ThirdDead, 0), (Views.WithoutQuorum(null), 0), (removed, 1), (removed, 1) })
+        {
+            await _reporter.ConfirmAsync(view, _api.GetControlPlane(), TestContext.Current.CancellationToken);
+            Assert.Equal(count, _api.Writes.Count);
+        }
+
+        Assert.Equal(["EtcdRemoveVoter"], _api.EventReasons);
     }
 
     private Task TellAsync(string reason) =>
