@@ -68,7 +68,7 @@ internal sealed partial class OperatorSignersSecret(
 
     /// <summary>Publishes the updated CAs and keys of the cluster to every control-plane node that was not evicted.</summary>
     /// <returns>False when the Secret has changed since it was read.</returns>
-    /// <exception cref="InvalidOperationException">A node has no copy in the Secret, so it could never get the updated keys.</exception>
+    /// <exception cref="InvalidOperationException">A node may have no copy in the Secret, and so never get the updated keys.</exception>
     internal async Task<bool> ReplaceAsync(RotationContext context, Secret secret, SignerSet next, CancellationToken cancellationToken)
     {
         var signers = context.Signers;
@@ -76,7 +76,10 @@ internal sealed partial class OperatorSignersSecret(
         var known = nodes.List();
 
         // A deleted ControlPlaneNode returns only when its node reaches the API, so until then only its etcd member shows that it exists.
-        var votersWithoutObject = (context.ControlPlane.Status?.Etcd?.Members ?? [])
+        if (context.ControlPlane.Status?.Etcd?.Members is not [_, ..] members)
+            throw new InvalidOperationException("the next keys are held back until status.etcd lists etcd's members");
+
+        var votersWithoutObject = members
             .Where(member => !member.IsLearner && known.All(one => one.Metadata.Name != member.Name))
             .Select(member => member.Name);
         var without = known
@@ -89,7 +92,7 @@ internal sealed partial class OperatorSignersSecret(
             : throw new InvalidOperationException(
                 $"the next keys are held back, because Secret {WellKnownNames.SystemNamespace}/{WellKnownNames.SignersSecret} "
                     + $"has no copy for {without}. The operator there adds a missing one, so delete a damaged one; "
-                    + $"if the node is gone, run `cpctl node remove {without}`"
+                    + $"if the node is gone, run `cpctl node remove {without}` (for a member added by hand, `etcdctl member remove`)"
             );
     }
 

@@ -12,23 +12,24 @@ namespace Cpctl.Agent.Tests.Rotation;
 public sealed class RotationControllerTests
 {
     [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Rotate_SecretWasRecreatedWithoutANode_PublishesNothingUntilTheNodeHasItsCopy(bool isObjectGone)
+    [InlineData(false, "has no copy for cp2", "cp1")]
+    [InlineData(true, "has no copy for cp2", "cp1", "cp2")]
+    [InlineData(true, "until status.etcd lists")]
+    public async Task Rotate_SecretWasRecreatedWithoutANode_WaitsUntilItHasItsCopy(bool isObjectGone, string why, params string[] voters)
     {
         using var simulation = await SimulatedRotation.CreateAsync(2);
         var (api, token) = (simulation.Cluster.Kubernetes, TestContext.Current.CancellationToken);
         await api.DeleteAsync(ResourceTypes.Secrets, WellKnownNames.SystemNamespace, WellKnownNames.SignersSecret, token);
-        var (plane, cp2) = (simulation.Cluster.ControlPlane, api.Get(ResourceTypes.ControlPlaneNodes, null, "cp2"));
-        var etcd = new EtcdClusterStatus { Members = [new() { Name = "cp2" }] };
-        api.Put(ResourceTypes.ControlPlanes, plane with { Status = (plane.Status ?? new()) with { Etcd = isObjectGone ? etcd : null } });
+        var cp2 = api.Get(ResourceTypes.ControlPlaneNodes, null, "cp2");
+        simulation.ListVoters(voters);
         if (isObjectGone)
             await api.DeleteAsync(ResourceTypes.ControlPlaneNodes, null, "cp2", token);
         simulation.Request(RotationName.FrontProxy);
 
         var refusal = await Assert.ThrowsAsync<InvalidOperationException>(simulation.RotateAsync);
 
-        Assert.Contains("has no copy for cp2", refusal.Message, StringComparison.Ordinal);
+        Assert.Contains(why, refusal.Message, StringComparison.Ordinal);
+        simulation.ListVoters("cp1", "cp2");
         api.Put(ResourceTypes.ControlPlaneNodes, cp2);
         var late = simulation.Nodes[1];
         using var key = late.Key;

@@ -59,8 +59,8 @@ internal sealed class SimulatedRotation : IDisposable
             await simulation._nodes[^1].ApplyAsync();
         }
 
+        simulation.ListVoters("cp1");
         simulation.Wrote("/api/v1/namespaces/cpctl-system/secrets/signers");
-
         return simulation;
     }
 
@@ -87,6 +87,16 @@ internal sealed class SimulatedRotation : IDisposable
     {
         var metadata = Cluster.ControlPlane.Metadata with { Uid = "another", Generation = 1 };
         Cluster.Kubernetes.Put(ResourceTypes.ControlPlanes, Cluster.ControlPlane with { Metadata = metadata, Status = null });
+        ListVoters("cp1");
+    }
+
+    /// <summary>Writes <c>status.etcd</c>, as the membership controller does.</summary>
+    public void ListVoters(params string[] names)
+    {
+        var status = (Cluster.ControlPlane.Status ?? new()) with { Etcd = new() { Members = [.. names.Select(Voter)] } };
+        Cluster.Kubernetes.Put(ResourceTypes.ControlPlanes, Cluster.ControlPlane with { Status = status });
+
+        static EtcdMemberStatus Voter(string name) => new() { Name = name };
     }
 
     public Task<Secret?> ProvidedAsync() =>
