@@ -31,7 +31,7 @@ internal static class Product
 
     public static IReadOnlyList<Assembly> Assemblies { get; } = [.. Names.Select(Assembly.Load)];
 
-    public static string Root { get; } = Path.GetFullPath("../..", Path.GetDirectoryName(ThisFile())!);
+    public static string Root => TestFolders.Checkout;
 
     public static IEnumerable<string> ProductProjects =>
         Directory
@@ -56,6 +56,4 @@ internal static class Product
         && type.GetCustomAttribute<GeneratedCodeAttribute>() is null
         && type.Namespace?.EndsWith(".Protocol", StringComparison.Ordinal) != true
         && (type.DeclaringType is null || IsWritten(type.DeclaringType));
-
-    private static string ThisFile([CallerFilePath] string path = "") => path;
 }

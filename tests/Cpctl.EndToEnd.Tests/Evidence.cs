@@ -11,7 +11,7 @@ internal static class Evidence
     private static string Root =>
         Environment.GetEnvironmentVariable("CPCTL_TEST_EVIDENCE") is { Length: > 0 } given
             ? given
-            : Path.Combine(Checkout(), "artifacts", "test", "nodes");
+            : Path.Combine(TestFolders.Checkout, "artifacts", "test", "nodes");
 
     public static Task KeepAsync(Node node) => KeepAsync(node, TestContext.Current.TestMethod?.MethodName ?? "unknown");
 
@@ -42,13 +42,5 @@ internal static class Evidence
         await node.CopyOutAsync("/var/tmp/evidence", evidence);
         foreach (var service in NodeServices.Logged)
             await File.WriteAllTextAsync(Path.Combine(evidence, service + ".log"), await node.Services.JournalAsync(service));
-    }
-
-    private static string Checkout()
-    {
-        var folder = new DirectoryInfo(AppContext.BaseDirectory);
-        while (folder is not null && !File.Exists(Path.Combine(folder.FullName, "ControlPlane.sln")))
-            folder = folder.Parent;
-        return folder?.FullName ?? throw new InvalidOperationException("The tests run outside a checkout.");
     }
 }

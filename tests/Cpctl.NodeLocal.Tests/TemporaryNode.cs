@@ -1,3 +1,5 @@
+using System.Text;
+
 namespace Cpctl.NodeLocal.Tests;
 
 /// <summary>A node's file system in a temporary directory.</summary>
@@ -5,10 +7,12 @@ internal sealed class TemporaryNode(bool inMemory = false) : IDisposable
 {
     public NodePaths Paths { get; } = new((inMemory ? TemporaryFolder.CreateInMemory() : TemporaryFolder.Create()).FullName);
 
-    public static string Write(string path, string content = "x")
+    public static string Write(string path, string content = "x") => Write(path, Encoding.UTF8.GetBytes(content));
+
+    public static string Write(string path, byte[] content)
     {
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
-        File.WriteAllText(path, content);
+        File.WriteAllBytes(path, content);
         return path;
     }
 

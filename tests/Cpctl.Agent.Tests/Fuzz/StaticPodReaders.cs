@@ -11,6 +11,7 @@ using Cpctl.Etcd.Membership;
 using Cpctl.Fuzzing;
 using Cpctl.NodeLocal;
 using Cpctl.NodeLocal.Host;
+using Cpctl.NodeLocal.Tests;
 using Cpctl.StaticPods.NodeObjects;
 using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.RevisionStorage;
@@ -58,7 +59,7 @@ internal sealed class StaticPodReaders : IDisposable
                 FuzzedReader.Texts(settings),
                 input =>
                 {
-                    Write(Path.Combine(_paths.Root, "etc/kubernetes/cpctl/settings.yaml"), input);
+                    TemporaryNode.Write(Path.Combine(_paths.Root, "etc/kubernetes/cpctl/settings.yaml"), input);
                     _ = RevisionSettingsFile.TryRead(_paths);
                 },
                 typeof(InvalidDataException)
@@ -75,7 +76,7 @@ internal sealed class StaticPodReaders : IDisposable
                 ),
                 input =>
                 {
-                    Write(_paths.AgentStateFile, input);
+                    TemporaryNode.Write(_paths.AgentStateFile, input);
                     _ = LastSeenEtcdEndpoints.Read(_paths).Count;
                     var state = AgentState.Load(_paths);
                     _ = state.WithSuccessor(state.Successor).Arrived(1).FailedWith(5, "why").Effective;
@@ -126,12 +127,6 @@ internal sealed class StaticPodReaders : IDisposable
     }
 
     private static string Text(byte[] input) => Encoding.UTF8.GetString(input);
-
-    private static void Write(string file, byte[] content)
-    {
-        Directory.CreateDirectory(Path.GetDirectoryName(file)!);
-        File.WriteAllBytes(file, content);
-    }
 
     /// <summary>Parses a response as the API client does; null if the client would reject it.</summary>
     private static T? Parsed<T>(byte[] input, JsonTypeInfo<T> type)

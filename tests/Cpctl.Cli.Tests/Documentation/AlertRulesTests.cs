@@ -108,17 +108,10 @@ public sealed partial class AlertRulesTests
 
     private static async Task<string> PromtoolAsync(params string[] arguments)
     {
-        var programs = (await RunAsync(Repository.PathOf("tools/binaries/fetch-prometheus.sh"), Cache())).Trim().Split('\n')[^1];
+        var cache = Path.Combine(TestFolders.Cache, "prometheus");
+        var programs = (await RunAsync(Repository.PathOf("tools/binaries/fetch-prometheus.sh"), cache)).Trim().Split('\n')[^1];
         return await RunAsync(Path.Combine(programs, "promtool"), arguments);
     }
-
-    private static string Cache() =>
-        Path.Combine(
-            Environment.GetEnvironmentVariable("XDG_CACHE_HOME") is { Length: > 0 } xdg
-                ? xdg
-                : Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".cache"),
-            "cpctl/prometheus"
-        );
 
     private static async Task<string> RunAsync(string program, params string[] arguments)
     {

@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
 
 namespace Cpctl.Cli.Tests.Documentation;
@@ -6,7 +5,7 @@ namespace Cpctl.Cli.Tests.Documentation;
 /// <summary>The checkout these tests were built from.</summary>
 internal static class Repository
 {
-    public static string Root { get; } = Path.GetFullPath("../../..", Path.GetDirectoryName(ThisFile())!);
+    public static string Root => TestFolders.Checkout;
 
     public static string PathOf(string relative) => Path.Combine(Root, relative);
 
@@ -26,6 +25,4 @@ internal static class Repository
         var place = new Regex($"(?<=<!-- {marker} -->\n).*?(?=<!-- end -->)", RegexOptions.Singleline, TimeSpan.FromSeconds(5));
         AssertGolden(page, place.Replace(Read(page), _ => $"\n{head}\n{string.Concat(rows)}\n"));
     }
-
-    private static string ThisFile([CallerFilePath] string path = "") => path;
 }

@@ -184,12 +184,7 @@ internal sealed class CommandFuzz : IDisposable
         return (_random.Next(8) == 0 ? Pick([400, 401, 403, 404, 409, 410, 429, 500, 503]) : 200, body);
     }
 
-    private string Write(string name, byte[] content)
-    {
-        var file = _node.Paths.At($"tmp/{name}");
-        File.WriteAllBytes(file, content);
-        return file;
-    }
+    private string Write(string name, byte[] content) => TemporaryNode.Write(_node.Paths.At($"tmp/{name}"), content);
 
     private T Pick<T>(IReadOnlyList<T> from) => from[_random.Next(from.Count)];
 }

@@ -43,7 +43,7 @@ internal sealed class CommandReaders : IDisposable
                 ),
                 input =>
                 {
-                    Write(Path.Combine(_node.Paths.StateDirectory, "bootstrap.json"), input);
+                    TemporaryNode.Write(Path.Combine(_node.Paths.StateDirectory, "bootstrap.json"), input);
                     if (SavedBootstrapSettings.TryLoad(_node.Paths) is { } record)
                         _ = record.DriftTo(record with { NodeName = "other" });
                 },
@@ -58,7 +58,7 @@ internal sealed class CommandReaders : IDisposable
                 ),
                 input =>
                 {
-                    Write(files.Record, input);
+                    TemporaryNode.Write(files.Record, input);
                     _ = SavedRecoverySettings.TryLoad(_node.Paths);
                 },
                 typeof(CpctlException)
@@ -68,7 +68,7 @@ internal sealed class CommandReaders : IDisposable
                 FuzzedReader.Texts("""{"pin":"sha256:ab","name":"cp4","ip":"10.0.0.4","role":"ControlPlane"}"""),
                 input =>
                 {
-                    Write(Path.Combine(_node.Paths.StateDirectory, "join", "join.json"), input);
+                    TemporaryNode.Write(Path.Combine(_node.Paths.StateDirectory, "join", "join.json"), input);
                     _ = new JoinKeyStagingFolder(_node.Paths).IsFor(Join("lb:6443"));
                 }
             ),
@@ -85,7 +85,7 @@ internal sealed class CommandReaders : IDisposable
                 ),
                 input =>
                 {
-                    Write(Path.Combine(_node.Paths.KubeletDirectory, "config.json"), input);
+                    TemporaryNode.Write(Path.Combine(_node.Paths.KubeletDirectory, "config.json"), input);
                     _ = DockerConfigCredentials
                         .Read(Path.Combine(_node.Paths.KubeletDirectory, "config.json"))
                         .For("registry.example.org/cpctl:0.1.0");
@@ -117,12 +117,6 @@ internal sealed class CommandReaders : IDisposable
             new JoinArguments(endpoint, "abcdef.0123456789abcdef", $"sha256:{new string('a', 64)}", null, null, IsWorker: false),
             new NodeNaming("cp4", "10.0.0.4")
         );
-
-    private static void Write(string file, byte[] content)
-    {
-        Directory.CreateDirectory(Path.GetDirectoryName(file)!);
-        File.WriteAllBytes(file, content);
-    }
 
     /// <summary>Parses a response as the API client does; null if the client would reject it.</summary>
     private static T? Parsed<T>(byte[] input)

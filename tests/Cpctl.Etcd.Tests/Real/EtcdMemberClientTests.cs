@@ -13,9 +13,7 @@ public sealed class EtcdMemberClientTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData("bookworm")]
-    [InlineData("trixie")]
-    [InlineData("testing")]
+    [MemberData(nameof(EtcdRelease.Suites), MemberType = typeof(EtcdRelease))]
     public async Task Calls_OneMember_AnswerTyped(string suite)
     {
         await using var cluster = await TestCluster.StartAsync(suite, "cp1");

@@ -11,9 +11,7 @@ public sealed class RunningEtcdMemberScannerTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData("bookworm")]
-    [InlineData("trixie")]
-    [InlineData("testing")]
+    [MemberData(nameof(EtcdRelease.Suites), MemberType = typeof(EtcdRelease))]
     public async Task Ask_MembersOfEveryKind_TellsWhoIsThere(string suite)
     {
         await using var cluster = await TestCluster.StartAsync(suite, "cp1");

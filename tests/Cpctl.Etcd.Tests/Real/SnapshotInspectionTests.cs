@@ -12,9 +12,7 @@ public sealed class SnapshotInspectionTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData("bookworm")]
-    [InlineData("trixie")]
-    [InlineData("testing")]
+    [MemberData(nameof(EtcdRelease.Suites), MemberType = typeof(EtcdRelease))]
     public async Task Inspect_RealSnapshot_AgreesWithEtcdsOwnTool(string suite)
     {
         await using var cluster = await TestCluster.StartAsync(suite, "cp1");

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Text.RegularExpressions;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
+using Cpctl.NodeLocal;
 using Cpctl.StaticPods.Versions;
 using Cpctl.TestSupport;
 
@@ -105,40 +106,18 @@ public partial class RealKubernetesTests
 
     private static async Task<string> DirectoryAsync()
     {
-        var cache = Environment.GetEnvironmentVariable("XDG_CACHE_HOME") is { Length: > 0 } xdg
-            ? xdg
-            : Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".cache");
-        var directory = Path.Combine(cache, "cpctl", "kubernetes", Version);
+        var directory = Path.Combine(TestFolders.Cache, "kubernetes", Version);
         if (!File.Exists(Path.Combine(directory, ComponentNames.Kubelet)))
-            await RunAsync(Path.Combine(RepositoryRoot(), "tools/binaries/fetch-release.sh"), "kubernetes", Version, directory);
+            await RunAsync(Path.Combine(TestFolders.Checkout, "tools/binaries/fetch-release.sh"), "kubernetes", Version, directory);
 
         return directory;
     }
 
-    private static string RepositoryRoot()
-    {
-        var directory = new DirectoryInfo(AppContext.BaseDirectory);
-        while (!File.Exists(Path.Combine(directory.FullName, "ControlPlane.sln")))
-            directory = directory.Parent ?? throw new InvalidOperationException("the tests run outside the repository");
-
-        return directory.FullName;
-    }
-
     private static async Task<string> RunAsync(string program, params string[] arguments)
     {
-        using var process = Process.Start(
-            new ProcessStartInfo(program, arguments)
-            {
-                RedirectStandardOutput = true,
-                RedirectStandardError = true,
-                UseShellExecute = false,
-            }
-        )!;
-        var error = process.StandardError.ReadToEndAsync(TestContext.Current.CancellationToken);
-        var output = await process.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
-        await process.WaitForExitAsync(TestContext.Current.CancellationToken);
-        Assert.True(process.ExitCode == 0, $"{program} {string.Join(' ', arguments)}: {await error}");
-        return output + await error;
+        var run = await ProgramRunResult.RunAsync(program, arguments, TestContext.Current.CancellationToken);
+        Assert.True(run.ExitCode == 0, $"{program} {string.Join(' ', arguments)}: {run.Error}");
+        return run.Output + run.Error;
     }
 
     [GeneratedRegex(

@@ -89,7 +89,7 @@ public sealed class ManifestSourceTests : IDisposable
     public async Task ReadObjectsAsync_RealHelm_RendersCrdsAndValuesWithoutHooks_AndKeepsItsMark()
     {
         const string fields = "chart: chart, namespace: edge, values: values.yaml";
-        var programs = Path.Combine(EtcdRelease.Cache, "helm", HelmVersion);
+        var programs = Path.Combine(TestFolders.Cache, "helm", HelmVersion);
         await EtcdRelease.RunScriptAsync("fetch-release.sh", "helm", HelmVersion, programs);
         File.CreateSymbolicLink(At("helm"), Path.Combine(programs, "helm"));
         Write("values.yaml", "mode: 'yes'");

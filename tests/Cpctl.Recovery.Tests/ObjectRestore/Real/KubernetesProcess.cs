@@ -9,7 +9,7 @@ internal sealed class KubernetesProcess(Process process, string log) : IAsyncDis
 {
     public static async Task<KubernetesProcess> StartAsync(string program, string log, params string[] flags)
     {
-        var folder = Path.Combine(EtcdRelease.Cache, "kubernetes", SupportedReleases.TestedKubernetes);
+        var folder = Path.Combine(TestFolders.Cache, "kubernetes", SupportedReleases.TestedKubernetes);
         if (!Directory.Exists(folder))
             await EtcdRelease.RunScriptAsync("fetch-release.sh", "kubernetes", SupportedReleases.TestedKubernetes, folder);
         var start = new ProcessStartInfo("sh", ["-c", "exec \"$@\" > \"$0\" 2>&1", log, Path.Combine(folder, program), .. flags]);

@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using Cpctl.Api.Contract.Configuration;
 
 namespace Cpctl.Api.Tests.Contract.Configuration.Schema;
@@ -9,7 +8,7 @@ public sealed class ConfigurationReferenceTests
     [Fact]
     public void CommittedReference_IsWhatTheCrdsSay()
     {
-        var file = Path.GetFullPath("../../../../../docs/configuration.md", Path.GetDirectoryName(ThisFile())!);
+        var file = Path.Combine(TestFolders.Checkout, "docs/configuration.md");
         if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")
             File.WriteAllText(file, ConfigurationReference.Markdown());
 
@@ -25,6 +24,4 @@ public sealed class ConfigurationReferenceTests
 
         Assert.Empty(ClusterConfigReader.Read(example, "example.yaml").Problems);
     }
-
-    private static string ThisFile([CallerFilePath] string path = "") => path;
 }
