@@ -48,6 +48,7 @@ public sealed class EtcdException(EtcdFailureKind failure, Uri endpoint, string 
         {
             StatusCode.DeadlineExceeded or StatusCode.Cancelled => EtcdFailureKind.Timeout,
             _ when reason.StartsWith("etcdserver: request timed out", StringComparison.Ordinal) => EtcdFailureKind.Timeout,
+            _ when reason == "etcdserver: server stopped" => EtcdFailureKind.Unreachable,
             StatusCode.Unavailable or StatusCode.Internal when !fromEtcd => EtcdFailureKind.Unreachable,
             _ => EtcdFailureKind.Refused,
         };
@@ -76,7 +77,7 @@ public sealed class EtcdException(EtcdFailureKind failure, Uri endpoint, string 
 /// <summary>How a call to a member failed. Each kind needs different handling.</summary>
 public enum EtcdFailureKind
 {
-    /// <summary>The connection, handshake or stream to the etcd member failed. It is unknown whether a change was made.</summary>
+    /// <summary>The connection to the etcd member failed, or the member stopped. It is unknown whether a change was made.</summary>
     Unreachable,
 
     /// <summary>The client's or etcd's deadline passed. It is not known whether a change was made.</summary>

@@ -11,6 +11,7 @@ public sealed class EtcdExceptionTests
     [Theory]
     [InlineData(StatusCode.Unavailable, "Error connecting to subchannel.", EtcdFailureKind.Unreachable)]
     [InlineData(StatusCode.Internal, "Error starting gRPC call.", EtcdFailureKind.Unreachable)]
+    [InlineData(StatusCode.Unavailable, "etcdserver: server stopped", EtcdFailureKind.Unreachable)]
     [InlineData(StatusCode.Unavailable, "etcdserver: unhealthy cluster", EtcdFailureKind.Refused)]
     [InlineData(StatusCode.Unavailable, "etcdserver: no leader", EtcdFailureKind.Refused)]
     [InlineData(StatusCode.Unavailable, "etcdserver: request timed out, possibly due to connection lost", EtcdFailureKind.Timeout)]
