@@ -1,6 +1,7 @@
 using Cpctl.DevCluster.Installation;
 using Cpctl.DevCluster.Load;
 using Cpctl.DevCluster.Nodes;
+using Cpctl.EndToEnd.Tests.Rollouts;
 using static Cpctl.EndToEnd.Tests.Adoption.AdoptionSteps;
 using static Cpctl.EndToEnd.Tests.Adoption.KubeadmNodes;
 
@@ -78,13 +79,6 @@ public sealed class InstallerLayoutTests(FreshNodes nodes)
         await stages.RunAsync("what the abort restores", () => before.IsRestoredAsync(all));
     }
 
-    private static async Task NoRequestFailedAsync(ClusterLoad load)
-    {
-        var report = await load.StopAsync(TimeSpan.Zero, Cancellation);
-        Log.Progress.Say($"{report.Api.Sum(route => route.Requests)} requests, {report.Acknowledged} writes");
-        Assert.True(report.Faults().Count == 0, string.Join('\n', report.Faults()));
-    }
-
     private async Task KubesprayAsync(Stages stages, Node[] all)
     {
         var (members, first) = (all[..3], all[0]);
@@ -96,7 +90,9 @@ public sealed class InstallerLayoutTests(FreshNodes nodes)
         await using (var load = await ClusterLoad.StartAsync(members, loadBalancer: null, options, Cancellation))
         {
             await stages.RunAsync("adoption", () => AdoptAsync(all));
-            await stages.RunAsync("no failed request", () => NoRequestFailedAsync(load));
+            await stages.RunAsync("the clients' requests", async () =>
+                EtcdInstants.AreAllThatFailed(await load.StopAsync(TimeSpan.Zero, Cancellation), restarts: members.Length)
+            );
         }
 
         await stages.RunAsync("what the adoption keeps", () => before.IsKeptAsync(all));

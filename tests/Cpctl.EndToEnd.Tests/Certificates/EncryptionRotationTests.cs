@@ -53,7 +53,7 @@ public sealed class EncryptionRotationTests(SharedCluster cluster) : IAsyncDispo
         var report = await load.StopAsync(TimeSpan.Zero, Cancellation);
         await IsReplacedAsync(secondKey, content);
         Assert.Contains(MapContent, await StoredMapAsync(), StringComparison.Ordinal);
-        NobodyNoticed(report, "encryption", cluster.Nodes.Count);
+        NobodyNoticed(report, cluster.Nodes.Count);
     }
 
     public async ValueTask DisposeAsync()

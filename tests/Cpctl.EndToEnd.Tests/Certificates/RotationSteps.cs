@@ -103,14 +103,7 @@ internal static class RotationSteps
         return killed;
     }
 
-    /// <summary>
-    /// Logs what clients saw during a key rotation, and asserts that no write was lost and only tolerated requests failed.
-    /// </summary>
-    public static void NobodyNoticed(LoadReport report, string name, int nodes)
-    {
-        Log.Progress.Say($"{name}: {report.Acknowledged} acknowledged writes, {report.Faults().Count} faults");
-        foreach (var fault in report.Faults())
-            Log.Progress.Say($"{name}: {fault}");
+    /// <summary>Asserts that a key rotation lost no write, and that only tolerated requests failed.</summary>
+    public static void NobodyNoticed(LoadReport report, int nodes) =>
         EtcdInstants.AreAllThatFailed(report, restarts: 0, cutsPerWay: 3 * nodes);
-    }
 }

@@ -38,7 +38,7 @@ public sealed class ServiceAccountRotationTests(SharedCluster cluster) : IAsyncD
             await pod.MountedTokenAsync() == secretAfter ? null : "it has the old one"
         );
         Assert.NotEqual(keyBefore, await IsOneKeyEverywhereAsync());
-        NobodyNoticed(report, "service-account", cluster.Nodes.Count);
+        NobodyNoticed(report, cluster.Nodes.Count);
 
         async Task<string> RenewDuringTheRetirementAsync()
         {

@@ -53,8 +53,6 @@ public sealed class ShortLeavesTests(SharedCluster cluster)
             await SetLifeAsync(first, null);
             isShort = false;
             var report = await load.StopAsync(from, Cancellation);
-            foreach (var fault in report.Faults())
-                Log.Progress.Say($"leaves: {fault}");
             Log.Progress.Say(
                 string.Create(
                     CultureInfo.InvariantCulture,

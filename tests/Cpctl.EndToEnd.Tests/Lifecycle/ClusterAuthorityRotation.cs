@@ -34,8 +34,6 @@ internal static class ClusterAuthorityRotation
         await FollowAsync(first);
 
         var report = await load.StopAsync(TimeSpan.Zero, Cancellation);
-        foreach (var fault in report.Faults())
-            Log.Progress.Say($"cluster: {fault}");
         var authority = Assert.Single(await first.FingerprintsAsync(Bundle));
         Assert.NotEqual(old, authority);
         await SignedByOneAsync(
@@ -61,7 +59,6 @@ internal static class ClusterAuthorityRotation
         var listed = await first.CertificatesAsync();
         Assert.Contains(listed, item => (string?)item["node"] == worker.Name && (string?)item["name"] == "kubelet-client");
         await first.KubectlAsync($"delete pod/{Pod} --wait=false");
-        Log.Progress.Say($"cluster: {report.Acknowledged} writes acknowledged, {report.Faults().Count} requests failed");
         await stages.CheckAsync("the clients of the cluster CA's rotation", () =>
             EtcdInstants.AreAllThatFailed(report, restarts: 0, cutsPerWay: 2 * cluster.ControlPlane.Length)
         );

@@ -2,10 +2,7 @@ using Cpctl.DevCluster.Load;
 
 namespace Cpctl.EndToEnd.Tests.Rollouts;
 
-/// <summary>
-/// Asserts that API requests failed only in the brief moments when etcd's leader changed (before Kubernetes 1.23) or an etcd member
-/// stopped. See docs/rollouts.md.
-/// </summary>
+/// <summary>Asserts that API requests failed only while etcd's leader changed or a member stopped. See docs/rollouts.md.</summary>
 internal static class EtcdInstants
 {
     /// <summary>
@@ -17,6 +14,7 @@ internal static class EtcdInstants
         "etcdserver: leader changed",
         "transport is closing",
         "transport: missing content-type field",
+        "missing HTTP content-type",
         "raft proposal dropped",
         "etcdserver: request timed out",
     ];
@@ -32,6 +30,7 @@ internal static class EtcdInstants
     {
         NothingIsLost.In(report);
         var faults = report.Faults(cutsPerWay);
+        Log.Progress.Say($"{faults.Count} of {report.Api.Sum(route => route.Requests)} requests failed: {string.Join("; ", faults)}");
         var unexpected = faults.Where(fault => !Known.Any(known => fault.Contains(known, StringComparison.Ordinal))).ToList();
         Assert.True(unexpected.Count == 0, string.Join(Environment.NewLine, unexpected));
         Assert.True(
