@@ -232,7 +232,12 @@ public sealed class ClusterAdoption(
         {
             _record = batch.Nodes.Aggregate(_record, (rest, node) => rest.Without(node));
             _record = await (_record with { Changed = [.. _record.Changed, .. batch.Nodes] }).SaveAsync(_cluster, cancellationToken);
-            await batch.RunAsync(ChangeAsync, SaveAsync, Failure, progress.Report);
+            await _tasks.UntilReadyAgainAsync(
+                batch,
+                () => batch.RunAsync(ChangeAsync, SaveAsync, Failure, progress.Report),
+                progress,
+                cancellationToken
+            );
         }
 
         async Task<string?> ChangeAsync(NodeTaskTarget node, Action<string> report)

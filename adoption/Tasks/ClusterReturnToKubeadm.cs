@@ -66,7 +66,14 @@ internal sealed class ClusterReturnToKubeadm(ClusterAdminAccess cluster, NodeTas
         if (gone.Length > 0)
             await SaveAsync(gone);
         foreach (var batch in NodeBatch.Split([.. nodes.Except(gone)], _record.ReadSpec().Rollout))
-            await batch.RunAsync(ChangeAsync, SaveAsync, Failure, progress.Report);
+        {
+            await tasks.UntilReadyAgainAsync(
+                batch,
+                () => batch.RunAsync(ChangeAsync, SaveAsync, Failure, progress.Report),
+                progress,
+                cancellationToken
+            );
+        }
 
         async Task<string?> ChangeAsync(NodeTaskTarget node, Action<string> report) =>
             (await tasks.RunComparingAsync(_record.TaskFor(node, action), report, cancellationToken)).Problem;

@@ -146,6 +146,14 @@ internal sealed class NodeTaskRunner(NodeServices services, ClusterAdminAccess c
         return result;
     }
 
+    /// <summary>Changes a batch and waits until its Nodes are Ready again, so that no two batches are unavailable at once.</summary>
+    public Task UntilReadyAgainAsync(NodeBatch batch, Func<Task> change, IPhaseProgress progress, CancellationToken cancellationToken) =>
+        new NodeReadyWaiter(cluster.Api, services.Time, progress.Report).AroundAsync(
+            batch.Nodes.Select(node => node.Name),
+            change,
+            cancellationToken
+        );
+
     /// <summary>Runs a check on every node.</summary>
     /// <returns>The results by the node's name.</returns>
     /// <exception cref="CpctlException">Exit code 3: a node failed the check. The message lists the problems of all nodes.</exception>

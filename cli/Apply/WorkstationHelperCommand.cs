@@ -4,6 +4,7 @@ using Cpctl.Cli.Progress;
 using Cpctl.Cli.Services;
 using Cpctl.Cluster.Dns;
 using Cpctl.Cluster.Drains;
+using Cpctl.KubeClient.Resilience;
 using Cpctl.NodeLocal.Cri;
 using Cpctl.Recovery.Handover;
 using Cpctl.Recovery.Quorum;
@@ -48,7 +49,7 @@ internal static class WorkstationHelperCommand
             {
                 using var api = ClusterConnection.Open(services, ClusterTarget.WithoutHome);
                 var nodes = (await services.Console.In.ReadToEndAsync(cancellationToken)).Split(' ', StringSplitOptions.TrimEntries);
-                await new NodeReadyWaiter(api, services.Time, services.Console.Out).RunAsync(nodes, cancellationToken);
+                await new NodeReadyWaiter(api, services.Time, services.Console.Out.WriteLine).RunAsync(nodes, cancellationToken);
             }
         );
         var survivor = new Command("survivor", "Reports whether this node could recover etcd's quorum.");

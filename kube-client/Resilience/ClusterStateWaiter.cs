@@ -1,10 +1,13 @@
 namespace Cpctl.KubeClient.Resilience;
 
 /// <summary>Waits for the cluster to reach a state, prints what is missing whenever that changes, and tolerates API failures.</summary>
-/// <param name="progress">Receives what is still missing.</param>
+/// <param name="report">Receives what is still missing.</param>
 /// <param name="interval">The poll interval; null for <see cref="Polling.Interval"/>.</param>
-public sealed class ClusterStateWaiter(TimeProvider time, TextWriter progress, TimeSpan? interval = null)
+public sealed class ClusterStateWaiter(TimeProvider time, Action<string> report, TimeSpan? interval = null)
 {
+    public ClusterStateWaiter(TimeProvider time, TextWriter progress, TimeSpan? interval = null)
+        : this(time, progress.WriteLine, interval) { }
+
     /// <inheritdoc cref="Polling.UntilAsync"/>
     public async Task UntilAsync(
         string what,
@@ -33,7 +36,7 @@ public sealed class ClusterStateWaiter(TimeProvider time, TextWriter progress, T
             {
                 if (missing == said)
                     return;
-                progress.WriteLine(missing);
+                report(missing);
                 said = missing;
             },
             remedy,

@@ -58,10 +58,13 @@ public sealed class ClusterAdoptionTests(FreshNodes nodes)
         await UnderLoadAsync(members, load, "adopt", "start", "--yes");
 
         await IsHealthyAsync(first);
-        var (after, running) = (await ObjectsAsync(first), await ContainersAsync(first));
+        var running = await ContainersAsync(first);
         _checks.Add(() => Assert.Equal(containers, running));
-        Log.Progress.Say($"{before.Length} objects before; new or changed: {string.Join(", ", after.Except(before).Select(Name))}");
-        _checks.Add(() => Assert.Empty(before.Except(after).Select(Name).Except(["ConfigMap kube-public/cluster-info"])));
+
+        // The last of kubeadm's API servers leaves only its own node in default/kubernetes, until the operator's next write.
+        await Eventually.IsEmptyAsync("objects that differ from before the adoption", RolloutSteps.WaitLimit, async () =>
+            string.Join(", ", before.Except(await ObjectsAsync(first)).Select(Name).Except(["ConfigMap kube-public/cluster-info"]))
+        );
 
         static string Name(string line) => string.Join(' ', line.Split(' ')[..2]);
     }
@@ -87,12 +90,9 @@ public sealed class ClusterAdoptionTests(FreshNodes nodes)
     {
         await using var load = await ClusterLoad.StartAsync(members, nodes.Endpoint.Split(':')[0], options, Cancellation);
         await RunAsync(members[0], command);
+        var states = await members[0].KubectlAsync("get nodes");
+        _checks.Add(() => Assert.DoesNotContain("NotReady", states, StringComparison.Ordinal));
         var report = await load.StopAsync(TimeSpan.Zero, Cancellation);
-        Log.Progress.Say(
-            $"{report.Api.Sum(route => route.Requests)} requests, {report.Faults().Count} faults, {report.Acknowledged} writes"
-        );
-        foreach (var fault in report.Faults())
-            Log.Progress.Say(fault);
         _checks.Add(() => EtcdInstants.AreAllThatFailed(report, restarts: members.Length));
     }
 }

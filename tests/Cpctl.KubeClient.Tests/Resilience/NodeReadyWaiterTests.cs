@@ -1,15 +1,16 @@
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Resources;
-using Cpctl.KubeClient;
+using Cpctl.KubeClient.Resilience;
 using Cpctl.Pki.Tests;
-using Cpctl.Workstation.OnNode;
 
-namespace Cpctl.Workstation.Tests.OnNode;
+namespace Cpctl.KubeClient.Tests.Resilience;
 
 [Trait("Category", "Unit")]
 public sealed class NodeReadyWaiterTests
 {
     private readonly FakeKubernetes _api = new();
+
+    private NodeReadyWaiter Sut => new(_api, new ImpatientTime(DateTimeOffset.UnixEpoch), _ => { });
 
     [Theory]
     [InlineData("cp1", null)]
@@ -19,11 +20,22 @@ public sealed class NodeReadyWaiterTests
     {
         PutNode("cp1", ConditionStatus.True);
         PutNode("w1", ConditionStatus.False);
-        var wait = new NodeReadyWaiter(_api, new ImpatientTime(DateTimeOffset.UnixEpoch), TextWriter.Null);
 
-        var error = await Record.ExceptionAsync(() => wait.RunAsync(nodes.Split(' '), TestContext.Current.CancellationToken));
+        var error = await Record.ExceptionAsync(() => Sut.RunAsync(nodes.Split(' '), TestContext.Current.CancellationToken));
 
         Assert.Equal(missing, error is null ? null : Assert.IsType<CpctlException>(error).Why);
+    }
+
+    [Fact]
+    public async Task Around_ChangeLeavesNodesNotReady_WaitsOnlyForThoseThatWereReady()
+    {
+        PutNode("w1", ConditionStatus.True);
+        PutNode("broken", ConditionStatus.False);
+        Task RestartAsync() => Task.Run(() => PutNode("w1", ConditionStatus.False));
+
+        var running = Sut.AroundAsync(["w1", "broken"], RestartAsync, TestContext.Current.CancellationToken);
+
+        Assert.Equal("not ready: w1", (await Assert.ThrowsAsync<CpctlException>(() => running)).Why);
     }
 
     private void PutNode(string name, string ready) =>

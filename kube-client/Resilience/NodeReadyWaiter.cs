@@ -1,12 +1,10 @@
 using Cpctl.Api.Contract.Resources;
 using Cpctl.Api.Contract.Text;
-using Cpctl.KubeClient;
-using Cpctl.KubeClient.Resilience;
 
-namespace Cpctl.Workstation.OnNode;
+namespace Cpctl.KubeClient.Resilience;
 
 /// <summary>Polls the named Nodes until each has been Ready once. A Node that was Ready is not read again.</summary>
-public sealed class NodeReadyWaiter(IKubernetesClient api, TimeProvider time, TextWriter progress)
+public sealed class NodeReadyWaiter(IKubernetesClient api, TimeProvider time, Action<string> report)
 {
     /// <summary>Each poll stops reading Nodes once it has found this many that are not Ready.</summary>
     private const int Batch = 10;
@@ -17,7 +15,7 @@ public sealed class NodeReadyWaiter(IKubernetesClient api, TimeProvider time, Te
     public Task RunAsync(IEnumerable<string> nodes, CancellationToken cancellationToken)
     {
         var waiting = nodes.ToList();
-        return new ClusterStateWaiter(time, progress, TimeSpan.FromMilliseconds(500)).UntilAsync(
+        return new ClusterStateWaiter(time, report, TimeSpan.FromMilliseconds(500)).UntilAsync(
             "the nodes to be ready",
             Limit,
             token => MissingAsync(waiting, token),
@@ -26,13 +24,33 @@ public sealed class NodeReadyWaiter(IKubernetesClient api, TimeProvider time, Te
         );
     }
 
+    /// <summary>
+    /// Runs a change that restarts the nodes' kubelets, then waits for the Nodes that were Ready before it. A restarted kubelet can report
+    /// NotReady for ten seconds, and its pods get no traffic meanwhile.
+    /// </summary>
+    public async Task AroundAsync(IEnumerable<string> nodes, Func<Task> change, CancellationToken cancellationToken)
+    {
+        List<string> ready = [];
+        foreach (var node in nodes)
+        {
+            if (await new ApiStartupRetry(time).TryAsync(() => IsReadyAsync(node, cancellationToken), cancellationToken))
+                ready.Add(node);
+        }
+
+        await change();
+        await RunAsync(ready, cancellationToken);
+    }
+
+    private async Task<bool> IsReadyAsync(string node, CancellationToken cancellationToken) =>
+        (await api.TryGetAsync(ResourceTypes.Nodes, null, node, cancellationToken))?.IsReady() == true;
+
     /// <param name="waiting">The nodes that have not been ready yet. Those that are ready now are removed.</param>
     private async Task<string?> MissingAsync(List<string> waiting, CancellationToken cancellationToken)
     {
         var unready = 0;
         while (unready < Math.Min(waiting.Count, Batch))
         {
-            if ((await api.TryGetAsync(ResourceTypes.Nodes, null, waiting[unready], cancellationToken))?.IsReady() == true)
+            if (await IsReadyAsync(waiting[unready], cancellationToken))
                 waiting.RemoveAt(unready);
             else
                 unready++;
