@@ -207,11 +207,14 @@ internal sealed class MembershipRound(
             _reporter.Refused(step, e);
             return MembershipReconcileResult.Pending;
         }
-
-        if (step is MembershipStep.Promote)
-            _promotedAt = time.GetTimestamp();
-        if (step is MembershipStep.RemoveStaleLearner stale)
-            _history.JoinFailed(view.Find(stale.MemberId)!.Info.PeerUrls);
+        finally
+        {
+            // Record these after an error too, because etcd may have made the change and lost the answer.
+            if (step is MembershipStep.Promote)
+                _promotedAt = time.GetTimestamp();
+            if (step is MembershipStep.RemoveStaleLearner stale)
+                _history.JoinFailed(view.Find(stale.MemberId)!.Info.PeerUrls);
+        }
 
         await _reporter.DoneAsync(step, controlPlane, cancellationToken);
         return MembershipReconcileResult.Changed;

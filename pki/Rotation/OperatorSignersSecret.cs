@@ -75,10 +75,10 @@ internal sealed partial class OperatorSignersSecret(
         var boxes = SignersSecretStore.VerifiedBoxes(secret, signers);
         var known = nodes.List();
 
-        // A deleted ControlPlaneNode returns only when its node reaches the API, so until then only its etcd member shows that it exists.
         if (context.ControlPlane.Status?.Etcd?.Members is not [_, ..] members)
             throw new InvalidOperationException("the next keys are held back until status.etcd lists etcd's members");
 
+        // A deleted ControlPlaneNode returns only when its node reaches the API, so until then only its etcd member shows that it exists.
         var votersWithoutObject = members
             .Where(member => !member.IsLearner && known.All(one => one.Metadata.Name != member.Name))
             .Select(member => member.Name);
