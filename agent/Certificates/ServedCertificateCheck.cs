@@ -11,7 +11,7 @@ namespace Cpctl.Agent.Certificates;
 
 /// <summary>
 /// Checks that servers present the certificates that are on disk. etcd reloads them for each connection, and the API server within a
-/// minute. A kubelet that does not is restarted, which does not affect pods: before 1.31 none does, and 1.34 still serves the old
+/// minute. A kubelet that does not is restarted, which restarts no pod: before 1.31 none does, and 1.34 still serves the old
 /// certificate to clients that connect by IP address (kubernetes/kubernetes#133001).
 /// </summary>
 internal sealed class ServedCertificateCheck(
