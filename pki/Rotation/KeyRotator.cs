@@ -8,7 +8,7 @@ using Microsoft.Extensions.Logging;
 namespace Cpctl.Pki.Rotation;
 
 /// <summary>Advances a key rotation when every node is ready: publishes the CAs and keys of the next step and reports that step.</summary>
-/// <param name="allHooks">The extra hooks that some keys need, by <see cref="RotationName"/>.</param>
+/// <param name="allHooks">The extra hooks of each key, by <see cref="RotationName"/>.</param>
 internal sealed partial class KeyRotator(
     IReadOnlyDictionary<string, IRotationHooks> allHooks,
     RotationObserver observer,
@@ -43,7 +43,7 @@ internal sealed partial class KeyRotator(
                 $"the status contains a rotation of {rotation.Name}, which this version of cpctl does not know"
             );
         var context = new RotationContext(controlPlane, rotation, signers, rotated.Of(signers));
-        var hooks = allHooks.GetValueOrDefault(rotated.Name) ?? new NoOpRotationHooks();
+        var hooks = allHooks[rotated.Name];
         var nodes = await observer.NodesAsync(context, rotated, hooks, secret, cancellationToken);
         IReadOnlyCollection<RetiredKeyUse> remaining = [];
         if (RotationPlanner.HaveAllMoved(context.KeyRing, nodes))
@@ -57,7 +57,8 @@ internal sealed partial class KeyRotator(
         {
             var trustedAt = _trusted.Of(signers.Generation, rotation.TrustedAt);
             context = context with { Rotation = context.Rotation with { TrustedAt = trustedAt } };
-            next = RotationPlanner.Settled(next, trustedAt + hooks.Settling, time.GetUtcNow());
+            var end = trustedAt + GoDuration.Parse(controlPlane.Spec.ApiServer.ShutdownDelayDuration) + hooks.Settling.Length;
+            next = RotationPlanner.Settled(next, hooks.Settling.Reason, end, time.GetUtcNow());
         }
 
         if (nextSigners.Objection(next, context) is { } unready)

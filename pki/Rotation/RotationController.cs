@@ -58,6 +58,7 @@ public sealed class RotationController : ControlPlaneControllerBase
             new Dictionary<string, IRotationHooks>(StringComparer.Ordinal)
             {
                 [RotationName.Cluster] = new ClusterCaRotationHooks(client, workers, time),
+                [RotationName.Etcd] = new EtcdCaRotationHooks(),
                 [RotationName.FrontProxy] = new ExtensionApiCaHooks(client, CaKind.FrontProxy, ExtensionApiCaHooks.FrontProxies),
                 [RotationName.ServiceAccount] = new TokenRotationHooks(client, time, logger),
                 [RotationName.Encryption] = new ReencryptionHooks(storage, time, logger),

@@ -49,10 +49,8 @@ internal static class RotationPlanner
     /// <summary>
     /// Delays the switch to the new key, so that consumers which don't report their state, such as pods, have time to load it.
     /// </summary>
-    internal static RotationStep Settled(RotationStep next, DateTimeOffset end, DateTimeOffset now) =>
-        next is RotationStep.ActivateNextKey && now < end
-            ? new RotationStep.Wait($"pods receive the next key until {ReadableTime.TimeOfDay(end)}")
-            : next;
+    internal static RotationStep Settled(RotationStep next, string reason, DateTimeOffset end, DateTimeOffset now) =>
+        next is RotationStep.ActivateNextKey && now < end ? new RotationStep.Wait($"{reason} until {ReadableTime.TimeOfDay(end)}") : next;
 
     /// <summary>Whether every node has stopped using the retired key, so that its remaining uses can only decrease.</summary>
     internal static bool HaveAllMoved(KeyRing ring, IReadOnlyCollection<NodeTrustState> nodes) =>

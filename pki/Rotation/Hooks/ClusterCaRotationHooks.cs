@@ -25,7 +25,7 @@ internal sealed class ClusterCaRotationHooks(IKubernetesClient client, WorkerTru
     /// How long to wait for pods to receive the new CA. A kubelet updates a mounted ConfigMap or Secret within its syncFrequency (one
     /// minute) plus its cache delay.
     /// </summary>
-    public TimeSpan Settling => TimeSpan.FromMinutes(2);
+    public (TimeSpan Length, string Reason) Settling => (TimeSpan.FromMinutes(2), "pods receive the next key");
 
     public async Task PublishAsync(RotationContext context, CancellationToken cancellationToken)
     {

@@ -17,9 +17,10 @@ internal interface IRotationHooks
     Task PublishAsync(RotationContext context, CancellationToken cancellationToken) => Task.CompletedTask;
 
     /// <summary>
-    /// How long to wait after all nodes accept the new key, so that consumers that report no status have time to reload it.
+    /// How long consumers that report no status need after all nodes accept the new key, and what they do meanwhile. The API servers'
+    /// shutdown delay is added, because a replaced server takes requests for that long and does not know the key.
     /// </summary>
-    TimeSpan Settling => TimeSpan.Zero;
+    (TimeSpan Length, string Reason) Settling => (TimeSpan.Zero, "replaced API servers drain");
 
     /// <summary>
     /// Lists what still depends on the retired key, such as tokens or encrypted objects. Called once every node signs or encrypts with the

@@ -19,7 +19,7 @@ namespace Cpctl.Pki.Rotation.Hooks;
 internal sealed partial class ReencryptionHooks(ReencryptionClients storage, TimeProvider time, ILogger logger) : IRotationHooks
 {
     /// <summary>The API server's --request-timeout: requests in flight at its shutdown end within this time.</summary>
-    private static readonly TimeSpan LongestRequest = TimeSpan.FromSeconds(60);
+    internal static readonly TimeSpan LongestRequest = TimeSpan.FromSeconds(60);
 
     /// <summary>The interval between scans for encrypted values outside the known resources. Each scan reads all of etcd.</summary>
     private static readonly TimeSpan StrayScanInterval = TimeSpan.FromSeconds(30);

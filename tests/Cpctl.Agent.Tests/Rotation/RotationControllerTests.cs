@@ -70,6 +70,21 @@ public sealed class RotationControllerTests
         AssertTellsNoKey(simulation);
     }
 
+    [Theory]
+    [InlineData(RotationName.Etcd, 65)]
+    [InlineData(RotationName.Encryption, 5)]
+    public async Task Rotate_AllNodesAcceptTheNextKey_IsNotUsedWhileReplacedApiServersDrain(string name, int seconds)
+    {
+        using var simulation = await SimulatedRotation.CreateAsync(1);
+        simulation.Request(name);
+        foreach (var (later, isTrusting) in new[] { (0, true), (seconds - 1, true), (1, false) })
+        {
+            simulation.Cluster.Time.Advance(TimeSpan.FromSeconds(later));
+            await simulation.WorkAsync(rounds: 4);
+            Assert.Equal(isTrusting, simulation.Rotation!.Step == RotationStepNames.Trusting);
+        }
+    }
+
     /// <summary>`kubectl replace --force`, or a tool that deletes and creates: the request comes along, the status does not.</summary>
     [Theory]
     [InlineData(RotationName.Cluster)]
@@ -163,9 +178,11 @@ public sealed class RotationControllerTests
         using var simulation = await SimulatedRotation.CreateAsync(3);
         simulation.Use(simulation.Nodes[0], 1);
         simulation.Request(RotationName.ServiceAccount);
-        await simulation.WorkAsync(rounds: 6);
+        await simulation.WorkAsync(rounds: 3);
+        simulation.Cluster.Time.Advance(TimeSpan.FromSeconds(5));
+        await simulation.WorkAsync(rounds: 3);
         Assert.Equal(RotationStepNames.Reissuing, simulation.Rotation!.Step);
-        Assert.Equal("the old key is still needed for tokens until 2026-01-02 13:00:00Z", simulation.Rotation.Waiting);
+        Assert.Equal("the old key is still needed for tokens until 2026-01-02 13:00:05Z", simulation.Rotation.Waiting);
 
         await simulation.SettleAsync();
         Assert.Equal(RotationStepNames.Complete, simulation.Rotation.Step);
