@@ -28,7 +28,7 @@ public sealed class AuthorityRotationTests(SharedCluster cluster)
         await OwnPki.IntermediateAsync(First, "/root/own/policy", "policy", length: 1);
         await OwnPki.IntermediateAsync(First, "/root/next/etcd/ca", "etcd", issuer: "/root/own/policy");
 
-        var report = await UnderLoadAsync("etcd", EtcdBundle, async () =>
+        await UnderLoadAsync(EtcdBundle, async () =>
         {
             var done = (await First.CpctlAsync("certs", "rotate", "etcd", "-o", "json", "--pki", "/root/next")).EnsureSuccess();
             Log.Progress.Say($"etcd: {done.Error.Trim()}");
@@ -55,19 +55,17 @@ public sealed class AuthorityRotationTests(SharedCluster cluster)
         }
 
         await OwnPki.OthersOfTheRootAreStrangersToEtcdAsync(First);
-        NobodyNoticed(report);
     }
 
     [Fact]
     public async Task RotateEvery_FrontProxyIsDue_UnderLoad_ReplacesTheAuthorityEverywhereAndTellsWhen()
     {
-        var report = await UnderLoadAsync("front-proxy", FrontProxyBundle, RotateBySchedulingAsync);
+        await UnderLoadAsync(FrontProxyBundle, RotateBySchedulingAsync);
 
         await SignedByOneAsync(cluster.Nodes, FrontProxyBundle, $"{PkiFolder}/front-proxy-client.crt");
         var map = await First.GetAsync("configmaps", "extension-apiserver-authentication", "kube-system");
         Assert.Equal(await First.FingerprintsAsync(FrontProxyBundle), Fingerprints((string)map["data"]!["requestheader-client-ca-file"]!));
         Assert.Contains("RotationComplete", await First.KubectlAsync("get events -A -o wide"), StringComparison.Ordinal);
-        NobodyNoticed(report);
     }
 
     /// <summary>Schedules the front proxy's rotation until it has run once, and asserts that the schedule is in no revision.</summary>
@@ -103,8 +101,8 @@ public sealed class AuthorityRotationTests(SharedCluster cluster)
         Assert.InRange(after - before, 2, 3);
     }
 
-    /// <summary>Runs a rotation under load, and asserts that no node trusts the old CA afterwards.</summary>
-    private async Task<LoadReport> UnderLoadAsync(string name, string bundle, Func<Task> rotate)
+    /// <summary>Runs a rotation under load, and asserts that no node trusts the old CA afterwards and what clients saw.</summary>
+    private async Task UnderLoadAsync(string bundle, Func<Task> rotate)
     {
         await cluster.Edit().SettledAsync();
         var old = await First.FingerprintsAsync(bundle);
@@ -113,17 +111,13 @@ public sealed class AuthorityRotationTests(SharedCluster cluster)
         await rotate();
 
         var report = await load.StopAsync(TimeSpan.Zero, Cancellation);
-        foreach (var fault in report.Faults())
-            Log.Progress.Say($"{name}: {fault}");
         foreach (var node in cluster.Nodes)
             Assert.Empty((await node.FingerprintsAsync(bundle)).Intersect(old, StringComparer.Ordinal));
         await ControlPlaneHealth.IsWholeAsync(cluster.Nodes);
-        return report;
-    }
 
-    /// <summary>Asserts that clients saw only the failures allowed for two restarts of each node's etcd and API server.</summary>
-    private void NobodyNoticed(LoadReport report) =>
+        // Each node's etcd and API server restart twice.
         EtcdInstants.AreAllThatFailed(report, 2 * cluster.Nodes.Count, cutsPerWay: 2 * cluster.Nodes.Count);
+    }
 
     private static async Task<string> EtcdAnswersAsync(Node from, Node to, string authority, string credentials) =>
         (

@@ -36,7 +36,7 @@ public sealed class ForeignRestoreTests(FreshNodes nodes)
         {
             await KubeadmCluster.InstallAsync(old, nodes.Toolchain);
             var token = await FillAsync(old);
-            var before = await ObjectsAsync(old);
+            var before = await NewNamespace.ObjectsAsync(old, "shop");
             await TakeAsync(old, fresh);
             await nodes.WriteConfigurationAsync(fresh, change: QuickRollouts.Configure);
 
@@ -50,7 +50,7 @@ public sealed class ForeignRestoreTests(FreshNodes nodes)
             Assert.Contains("taken out   kubeadm1", plan, StringComparison.Ordinal);
             Log.Progress.Say((await fresh.CpctlAsync([.. Restore, "--yes"])).EnsureSuccess().Error);
 
-            Assert.Equal(before, await ObjectsAsync(fresh));
+            Assert.Equal(before, await NewNamespace.ObjectsAsync(fresh, "shop"));
             Assert.Equal(
                 "hunter2",
                 await fresh.BashAsync(
@@ -63,7 +63,7 @@ public sealed class ForeignRestoreTests(FreshNodes nodes)
 
             await nodes.Installer.JoinAsync(fresh, [other], cancellationToken: Cancellation);
             await ControlPlaneHealth.IsWholeAsync([fresh, other]);
-            Assert.Equal(before, await ObjectsAsync(other));
+            Assert.Equal(before, await NewNamespace.ObjectsAsync(other, "shop"));
             Assert.Equal("system:serviceaccount:shop:clerk", await WhoAsync(other, token));
 
             Assert.Contains("key1", await StoredSecrets.KeysOnDiskAsync(fresh));
@@ -95,12 +95,6 @@ public sealed class ForeignRestoreTests(FreshNodes nodes)
         await NewNamespace.IsCompleteAsync(node, "shop", serviceAccounts: 2);
         return await node.RequestTokenAsync("shop", "clerk", seconds: 86400);
     }
-
-    /// <summary>Lists the test's objects, and those that controllers created for them, with uid and resource version.</summary>
-    private static Task<string> ObjectsAsync(Node node) =>
-        node.KubectlAsync(
-            """get configmaps,secrets,serviceaccounts,rolebindings -n shop --sort-by=.metadata.uid -o jsonpath='{range .items[*]}{.kind} {.metadata.name} {.metadata.uid} {.metadata.resourceVersion} {.data}{"\n"}{end}'"""
-        );
 
     /// <summary>Copies the kubeadm cluster's etcd snapshot, PKI directory and admin.conf to the other machine.</summary>
     private static async Task TakeAsync(Node from, Node to)

@@ -4,7 +4,7 @@ using Cpctl.DevCluster.Nodes;
 
 namespace Cpctl.EndToEnd.Tests.Recovery;
 
-/// <summary>Waits for the objects that Kubernetes adds to a new namespace asynchronously.</summary>
+/// <summary>The objects of a new namespace, to which Kubernetes adds some asynchronously.</summary>
 internal static class NewNamespace
 {
     /// <summary>The first Kubernetes minor version that creates no token Secrets for service accounts.</summary>
@@ -30,4 +30,10 @@ internal static class NewNamespace
             return accounts.Count == serviceAccounts && tokens == expected ? null : $"{accounts.Count} service accounts, {tokens} tokens";
         });
     }
+
+    /// <summary>Lists a namespace's objects, and those that controllers created for them, with uid and resource version.</summary>
+    public static Task<string> ObjectsAsync(Node node, string name) =>
+        node.KubectlAsync(
+            $$"""get configmaps,secrets,serviceaccounts,rolebindings -n {{name}} --chunk-size=10 --sort-by=.metadata.uid -o jsonpath='{range .items[*]}{.kind} {.metadata.name} {.metadata.uid} {.metadata.resourceVersion} {.data}{"\n"}{end}'"""
+        );
 }

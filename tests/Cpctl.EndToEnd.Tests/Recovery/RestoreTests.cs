@@ -51,7 +51,7 @@ public sealed class RestoreTests(FreshNodes nodes)
                 await nodes.Installer.JoinAsync(old[0], old[1..], cancellationToken: Cancellation);
             await FillAsync(old[0], megabytes);
             await OwnObjectsAreAppliedAsync(old[0]);
-            var before = await ObjectsAsync(old[0]);
+            var before = await NewNamespace.ObjectsAsync(old[0], "shop");
             var whole = await ClusterObjects.ReadAsync(old[0]);
             await CarriedFiles.CarryBundleAsync(old[0], fresh);
             await old[0].BashAsync("cp /etc/kubernetes/admin.conf /root/old.conf");
@@ -78,7 +78,7 @@ public sealed class RestoreTests(FreshNodes nodes)
 
             Assert.Equal("77", await fresh.KubectlAsync("get controlplane cluster -o jsonpath='{.spec.kubelet.maxPods}'"));
             Assert.Equal("77", await fresh.KubectlAsync($"get node {fresh.Name} -o jsonpath='{{.status.capacity.pods}}'"));
-            Assert.Equal(before, await ObjectsAsync(fresh));
+            Assert.Equal(before, await NewNamespace.ObjectsAsync(fresh, "shop"));
             var differences = whole.DifferencesTo(await ClusterObjects.ReadAsync(fresh));
             Assert.True(differences.Count == 0, string.Join(Environment.NewLine, differences));
             Log.Progress.Say($"{whole.Count} objects compared");
@@ -107,7 +107,7 @@ public sealed class RestoreTests(FreshNodes nodes)
                 )
             );
             foreach (var other in others)
-                Assert.Equal(before, await ObjectsAsync(other));
+                Assert.Equal(before, await NewNamespace.ObjectsAsync(other, "shop"));
         }
         finally
         {
@@ -143,12 +143,6 @@ public sealed class RestoreTests(FreshNodes nodes)
 
         await NewNamespace.IsCompleteAsync(node, "shop", serviceAccounts: 2);
     }
-
-    /// <summary>Lists the test's objects, and those that controllers created for them, with uid and resource version.</summary>
-    private static Task<string> ObjectsAsync(Node node) =>
-        node.KubectlAsync(
-            """get configmaps,secrets,serviceaccounts -n shop --chunk-size=10 --sort-by=.metadata.uid -o jsonpath='{range .items[*]}{.kind} {.metadata.name} {.metadata.uid} {.metadata.resourceVersion} {.data}{"\n"}{end}'"""
-        );
 
     private static string Name(JsonNode item) => item["metadata"]!["name"]!.GetValue<string>();
 }
