@@ -36,9 +36,17 @@ internal static class ContainerdStatusParser
         };
     }
 
-    /// <summary>Reads the pause image from a sandbox's verbose status, as containerd and CRI-O report it; null if absent.</summary>
-    public static string? ImageOf(PodSandboxStatusResponse status) =>
-        status.Info.TryGetValue("info", out var text) ? Text((StrictJson.TryParse(text) as JsonObject)?["image"]) : null;
+    /// <summary>
+    /// Reads the pause image from a sandbox's verbose status, as containerd and CRI-O report it; null if absent. containerd 2 has the
+    /// configured name in an annotation. Its field "image" may have any other name of the image, which starts no sandbox.
+    /// </summary>
+    public static string? ImageOf(PodSandboxStatusResponse status)
+    {
+        if (!status.Info.TryGetValue("info", out var text) || StrictJson.TryParse(text) is not JsonObject info)
+            return null;
+        var annotations = (info["runtimeSpec"] as JsonObject)?["annotations"] as JsonObject;
+        return Text(annotations?["io.kubernetes.cri.podsandbox.image-name"]) ?? Text(info["image"]);
+    }
 
     /// <summary>The runtime that pods use by default; its settings are null if not reported.</summary>
     private static (string Name, JsonObject? Runtime) DefaultRuntime(JsonObject? containerd)

@@ -178,6 +178,20 @@ public sealed class CriClientTests : IAsyncLifetime
     }
 
     [Theory]
+    [InlineData("""{"io.kubernetes.cri.podsandbox.image-name": "configured/pause:3.10"}""", "configured/pause:3.10")]
+    [InlineData("{}", "alias/pause:1")]
+    public async Task Sandbox_ImageHasSeveralNames_HasTheConfiguredOneIfKnown(string annotations, string expected)
+    {
+        _runtime.On("runtime.v1.RuntimeService/PodSandboxStatus", PodSandboxStatusRequest.Parser, _ => new PodSandboxStatusResponse
+        {
+            Status = new PodSandboxStatus { Id = "s1", Metadata = new PodSandboxMetadata() },
+            Info = { ["info"] = $$"""{"image": "alias/pause:1", "runtimeSpec": {"annotations": {{annotations}} } }""" },
+        });
+
+        Assert.Equal(expected, (await _client.TryGetSandboxAsync("s1", Token))?.Image);
+    }
+
+    [Theory]
     [InlineData(
         """{"containerd": {"defaultRuntimeName": "runc", "runtimes": {"runc": {"runtimeType": "io.containerd.runc.v2", "options": {"SystemdCgroup": true}}}}}""",
         true
