@@ -2,6 +2,7 @@ using Cpctl.Agent.Certificates;
 using Cpctl.Agent.ClusterApi;
 using Cpctl.Agent.Etcd;
 using Cpctl.Agent.Logging;
+using Cpctl.Agent.Observing;
 using Cpctl.Agent.Planning;
 using Cpctl.Agent.State;
 using Cpctl.Api.Contract.Resources;
@@ -133,6 +134,7 @@ internal sealed class AgentLoop(
             FailingStep = _clock.FailingStep,
         };
         Remember(node);
+        OwnCrashReporter.Report(node, parts.Failures);
         if (IsShutOut(node))
             node = node with { Etcd = node.Etcd with { State = EtcdMemberListState.NotListed } };
         if (IsRemoved(node) || IsDemoted(node))

@@ -52,6 +52,7 @@ internal sealed class PodObserver(ICri cri, string nodeName)
         )
         {
             Uid = sandboxes.FirstOrDefault(sandbox => sandbox.Id == running?.SandboxId)?.Uid,
+            HasKeptSandbox = exited is not null && exited.SandboxId == running?.SandboxId,
         };
     }
 

@@ -21,6 +21,9 @@ internal sealed record RuntimePod(
     /// <summary>The UID of the pod whose container runs; null when none runs.</summary>
     public string? Uid { get; init; }
 
+    /// <summary>Whether the running container is in the same sandbox as the one that ended last.</summary>
+    public bool HasKeptSandbox { get; init; }
+
     /// <summary>How many of the node's running containers started before this pod's.</summary>
     public int StartOrder { get; init; }
 
