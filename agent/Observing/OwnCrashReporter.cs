@@ -19,13 +19,15 @@ internal static class OwnCrashReporter
 
     public static void Report(NodeObservation node, FailureTracker failures)
     {
-        // A reboot does not count: it makes a new sandbox, and restarts the clients too.
+        // A start after a reboot does not count: it has a new sandbox, and the clients have restarted too. The uptime ends the report
+        // if the clock was set back.
         if (
             node.Pods.FirstOrDefault(run => run.PodName == node.SelfPodName && run.IsRunning)
                 is { Restarts: > 1, HasKeptSandbox: true } self
             && node.Ends.GetValueOrDefault(self.PodName) is [.., { ExitCode: not 0 } end]
             && end.Ran < BackOffLifetime
             && node.ObservedAt - self.RunningSince < BackOffLifetime
+            && node.AgentUptime < BackOffLifetime
         )
         {
             failures.ReportNow(

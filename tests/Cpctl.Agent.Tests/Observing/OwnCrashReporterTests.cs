@@ -34,5 +34,7 @@ public sealed class OwnCrashReporterTests
         Assert.Equal(isNamed, failures.Lasting.Count > 0);
         OwnCrashReporter.Report(node with { ObservedAt = start.AddSeconds(120) }, failures);
         Assert.Empty(failures.Lasting);
+        OwnCrashReporter.Report(node with { ObservedAt = start.AddHours(-1), AgentUptime = TimeSpan.FromSeconds(120) }, failures);
+        Assert.Empty(failures.Lasting);
     }
 }
