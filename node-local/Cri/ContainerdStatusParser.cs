@@ -37,8 +37,8 @@ internal static class ContainerdStatusParser
     }
 
     /// <summary>
-    /// Reads the pause image from a sandbox's verbose status, as containerd and CRI-O report it; null if absent. containerd 2 has the
-    /// configured name in an annotation. Its field "image" may have any other name of the image, which starts no sandbox.
+    /// Reads the pause image from a sandbox's verbose status, as containerd and CRI-O report it; null if absent. containerd starts
+    /// sandboxes only by the configured name. Version 2 has that name in an annotation, and any name of the image in its field "image".
     /// </summary>
     public static string? ImageOf(PodSandboxStatusResponse status)
     {
