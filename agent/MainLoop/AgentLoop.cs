@@ -134,7 +134,7 @@ internal sealed class AgentLoop(
             FailingStep = _clock.FailingStep,
         };
         Remember(node);
-        OwnCrashReporter.Report(node, parts.Failures);
+        await OwnCrashReporter.ReportAsync(node, parts.Cri, parts.Failures, cancellationToken);
         if (IsShutOut(node))
             node = node with { Etcd = node.Etcd with { State = EtcdMemberListState.NotListed } };
         if (IsRemoved(node) || IsDemoted(node))

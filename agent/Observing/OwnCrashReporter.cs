@@ -1,5 +1,6 @@
 using Cpctl.Agent.Planning;
 using Cpctl.KubeClient.Runtime;
+using Cpctl.NodeLocal.Cri;
 
 namespace Cpctl.Agent.Observing;
 
@@ -17,23 +18,24 @@ internal static class OwnCrashReporter
     /// </summary>
     private static readonly TimeSpan BackOffLifetime = TimeSpan.FromMinutes(2);
 
-    public static void Report(NodeObservation node, FailureTracker failures)
+    public static async Task ReportAsync(NodeObservation node, ICri cri, FailureTracker failures, CancellationToken cancellationToken)
     {
-        // A start after a reboot does not count: it has a new sandbox, and the clients have restarted too. The uptime ends the report
+        // A start after a reboot is not reported: it has a new sandbox, and the clients have restarted too. The uptime ends the report
         // if the clock was set back.
         if (
             node.Pods.FirstOrDefault(run => run.PodName == node.SelfPodName && run.IsRunning)
-                is { Restarts: > 1, HasKeptSandbox: true } self
-            && node.Ends.GetValueOrDefault(self.PodName) is [.., { ExitCode: not 0 } end]
-            && end.Ran < BackOffLifetime
+                is { Restarts: > 1, HasKeptSandbox: true, LastExit: { } exit } self
             && node.ObservedAt - self.RunningSince < BackOffLifetime
             && node.AgentUptime < BackOffLifetime
+            && await cri.TryGetContainerAsync(exit.ContainerId, cancellationToken) is { ExitCode: not 0 } end
+            && end.FinishedAt - end.StartedAt < BackOffLifetime
         )
         {
             failures.ReportNow(
                 Activity,
                 $"the agent has restarted again, after exit code {end.ExitCode}; the kubelet and kube-proxy can lag for two minutes",
-                "If this lasts, check the node's memory and the agent's previous log."
+                "If this lasts, check the node's memory and the agent's previous log.",
+                BackOffLifetime - node.AgentUptime
             );
         }
         else

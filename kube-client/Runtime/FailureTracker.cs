@@ -66,9 +66,10 @@ public sealed partial class FailureTracker(TimeProvider time, ILogger? logger = 
     /// <summary>Records a failed attempt with the error's text and, for errors of a known kind, a remedy.</summary>
     public void Failed(string activity, Exception error) => Record(activity, Describe(error), isCertain: false);
 
-    /// <summary>Records a permanent failure, which the status reports at once.</summary>
-    public void ReportNow(string activity, string text, string? remedy = null) =>
-        Record(activity, new FailingActivityStatus { Error = text, Remedy = remedy }, isCertain: true);
+    /// <summary>Records a failure that no retry ends, which the status reports at once.</summary>
+    /// <param name="lifetime">The failure is forgotten after this time; null keeps it until the activity succeeds.</param>
+    public void ReportNow(string activity, string text, string? remedy = null, TimeSpan? lifetime = null) =>
+        Record(activity, new FailingActivityStatus { Error = text, Remedy = remedy }, isCertain: true, lifetime);
 
     /// <summary>
     /// Records a failure of non-critical work. After <see cref="ReportAfter"/>, the status shows it as a notice (a warning).

@@ -1,40 +1,75 @@
-using Cpctl.Agent.Observing;
-using Cpctl.Agent.Planning;
-using Cpctl.Agent.Tests.Planning;
-using Cpctl.KubeClient.Runtime;
+using Cpctl.Agent.Tests.Simulated;
 
 namespace Cpctl.Agent.Tests.Observing;
 
 [Trait("Category", "Unit")]
-public sealed class OwnCrashReporterTests
+public sealed class OwnCrashReporterTests : IDisposable
 {
+    private const string Self = "cpctl-agent-r1";
+
+    private readonly Simulation _simulation = new();
+
+    private bool IsNamed => _simulation.Failures.Lasting.Any(failure => failure.Activity == "serving the local endpoint");
+
+    public void Dispose() => _simulation.Dispose();
+
     [Theory]
     [InlineData(2, true, 137, 30, true)]
     [InlineData(1, true, 137, 30, false)]
     [InlineData(2, false, 255, 30, false)]
     [InlineData(2, true, 0, 30, false)]
     [InlineData(2, true, 137, 120, false)]
-    public void Report_AfterARestart_NamesRepeatedCrashesForTwoMinutes(int restarts, bool keptSandbox, int code, int ran, bool isNamed)
+    public async Task Turn_AfterRestarts_NamesOnlyRepeatedCrashes(int restarts, bool keepsSandbox, int code, int ran, bool isNamed)
     {
-        var (failures, start, self) = (
-            new FailureTracker(TimeProvider.System),
-            DateTimeOffset.UnixEpoch,
-            Observations.Settled.SelfPodName!
-        );
-        var node = Observations.Settled with
-        {
-            Pods = [new RuntimePod(self, 2, start, IsAlive: true, "c2", restarts, LastExit: null) { HasKeptSandbox = keptSandbox }],
-            Ends = new Dictionary<string, IReadOnlyList<ContainerTermination>>
-            {
-                [self] = [new("c1", code, start.AddSeconds(-ran), start)],
-            },
-        };
+        await RestartAsync(restarts);
+        (_simulation.Node.Cri.KeepsSandboxes, _simulation.Node.Cri.Exit) = (keepsSandbox, (code, TimeSpan.FromSeconds(ran)));
 
-        OwnCrashReporter.Report(node with { ObservedAt = start.AddSeconds(119) }, failures);
-        Assert.Equal(isNamed, failures.Lasting.Count > 0);
-        OwnCrashReporter.Report(node with { ObservedAt = start.AddSeconds(120) }, failures);
-        Assert.Empty(failures.Lasting);
-        OwnCrashReporter.Report(node with { ObservedAt = start.AddHours(-1), AgentUptime = TimeSpan.FromSeconds(120) }, failures);
-        Assert.Empty(failures.Lasting);
+        await _simulation.TurnAsync();
+
+        Assert.Equal(isNamed, IsNamed);
+    }
+
+    [Fact]
+    public async Task Turn_TheAgentsReplacementIsPending_NamesItsCrashes()
+    {
+        await RestartAsync(2);
+        _simulation.Node.AbsentImages.Add("cpctl:next");
+        _simulation.Offer(Simulation.Next(Simulation.First, spec => spec, "cpctl:next"));
+
+        await _simulation.TurnsAsync(5);
+
+        Assert.True(IsNamed);
+    }
+
+    /// <summary>The containers are dated an hour ahead, as after the clock was set back.</summary>
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Turn_TwoMinutesAfterTheStart_EndsTheReport(bool hasRevision)
+    {
+        await RestartAsync(2);
+        _simulation.Node.Cri.Epoch += TimeSpan.FromHours(1);
+        await _simulation.TurnAsync();
+        if (!hasRevision)
+            _simulation.Api.Target(2, null);
+
+        await _simulation.TurnsAsync(118);
+        Assert.True(IsNamed);
+        await _simulation.TurnAsync();
+        Assert.False(IsNamed);
+    }
+
+    private async Task RestartAsync(int restarts)
+    {
+        var node = (await _simulation.AfterFirstRevisionAsync()).Node;
+        _simulation.Kill();
+        for (var restart = 0; restart < restarts; restart++)
+        {
+            node.Running(Self)!.Kill(node.Now);
+            while (node.Running(Self) is null)
+                node.Tick();
+        }
+
+        (node.Cri.KeepsSandboxes, node.Cri.Epoch) = (true, _simulation.Time.GetUtcNow());
     }
 }

@@ -24,6 +24,15 @@ internal sealed class SimulatedCri(SimulatedNode node) : ICri
 
     public ReportedRuntimeConfig Settings { get; set; } = new();
 
+    /// <summary>Whether a pod's later containers are in the sandbox of its first, as they are unless the node reboots.</summary>
+    public bool KeepsSandboxes { get; set; }
+
+    /// <summary>The time from which containers are dated, one second for each.</summary>
+    public DateTimeOffset Epoch { get; set; } = DateTimeOffset.UnixEpoch;
+
+    /// <summary>How every container that has ended did so.</summary>
+    public (int Code, TimeSpan Ran) Exit { get; set; } = (3, TimeSpan.Zero);
+
     /// <summary>Names of the pods whose container was stopped.</summary>
     public List<string> Stopped { get; } = [];
 
@@ -49,7 +58,7 @@ internal sealed class SimulatedCri(SimulatedNode node) : ICri
                 .Pods.Where(pod => sandboxId is null || sandboxId == Id(pod))
                 .Select(pod => new CriContainer(
                     "c" + Id(pod),
-                    Id(pod),
+                    Id(KeepsSandboxes ? node.Pods.First(first => first.Name == pod.Name) : pod),
                     pod.Component,
                     pod.Attempt,
                     "",
@@ -106,14 +115,14 @@ internal sealed class SimulatedCri(SimulatedNode node) : ICri
 
     private static string Id(SimulatedPod pod) => pod.Id.ToString(System.Globalization.CultureInfo.InvariantCulture);
 
-    private static DateTimeOffset At(int id) => DateTimeOffset.UnixEpoch.AddSeconds(id);
+    private DateTimeOffset At(int id) => Epoch.AddSeconds(id);
 
     private static CriContainerState State(SimulatedPod pod) =>
         !pod.IsAlive ? CriContainerState.Exited
         : pod.IsRunning ? CriContainerState.Running
         : CriContainerState.Created;
 
-    private static CriContainerStatus ToStatus(SimulatedPod pod) =>
+    private CriContainerStatus ToStatus(SimulatedPod pod) =>
         new(
             "c" + Id(pod),
             pod.Component,
@@ -121,8 +130,8 @@ internal sealed class SimulatedCri(SimulatedNode node) : ICri
             State(pod),
             At(pod.Id),
             At(pod.Id),
-            pod.IsAlive ? null : At(pod.Id),
-            3,
+            pod.IsAlive ? null : At(pod.Id) + Exit.Ran,
+            Exit.Code,
             "",
             "",
             "Error",
@@ -132,7 +141,7 @@ internal sealed class SimulatedCri(SimulatedNode node) : ICri
             Empty
         );
 
-    private static CriSandbox ToSandbox(SimulatedPod pod)
+    private CriSandbox ToSandbox(SimulatedPod pod)
     {
         var labels = new Dictionary<string, string>(StringComparer.Ordinal);
         if (pod.Revision is { } revision)

@@ -50,6 +50,8 @@ internal sealed partial class SimulatedPod(ManifestFile manifest, int id, int ru
         }
     }
 
+    public void Kill(int now) => EndedAt = now;
+
     public void Advance(int now)
     {
         if (IsAlive && RunningSince is null && now >= runsFrom)

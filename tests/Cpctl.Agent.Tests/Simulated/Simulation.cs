@@ -29,6 +29,7 @@ using Cpctl.StaticPods.Rendering;
 using Cpctl.StaticPods.Reservations;
 using Cpctl.TestSupport;
 using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Cpctl.Agent.Tests.Simulated;
 
@@ -83,6 +84,8 @@ internal sealed class Simulation : IDisposable
             new EventRecorder(Kubernetes, "cpctl-agent", "cp1", TimeProvider.System, NullLogger.Instance),
             TimeProvider.System
         );
+
+    public FakeTimeProvider Time => _time;
 
     public AgentState State => AgentState.Load(Paths);
 
