@@ -29,8 +29,6 @@ public sealed class FreshNodes : IAsyncLifetime, ICollectionFixture<FreshNodes>
 
     public Toolchain Toolchain => _toolchain ?? throw new InvalidOperationException("The fixture has not been initialised.");
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     public async ValueTask InitializeAsync()
     {
         RunningCollections.Begin();

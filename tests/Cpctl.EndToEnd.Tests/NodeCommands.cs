@@ -12,8 +12,6 @@ internal static class NodeCommands
         "etcdctl --endpoints https://127.0.0.1:2379 --cacert /etc/kubernetes/pki/etcd/ca.crt "
         + "--cert /etc/kubernetes/pki/etcd/healthcheck-client.crt --key /etc/kubernetes/pki/etcd/healthcheck-client.key";
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     public static Task<string> BashAsync(this Node node, string script) => node.ShellAsync(script, Cancellation);
 
     public static Task<string> KubectlAsync(this Node node, string arguments) =>

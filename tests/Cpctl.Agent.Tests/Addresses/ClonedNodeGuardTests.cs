@@ -26,8 +26,6 @@ public sealed class ClonedNodeGuardTests : IDisposable
 
     public ClonedNodeGuardTests() => Store(First);
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     private ControlPlaneNode Stored => _api.Get(ResourceTypes.ControlPlaneNodes, null, "cp1");
 
     public void Dispose() => _machine.Dispose();

@@ -32,8 +32,6 @@ public sealed class SigningKeysFetcherTests : IDisposable
             NullLogger.Instance
         );
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     public void Dispose() => Directory.Delete(_paths.Root, recursive: true);
 
     [Fact]

@@ -25,8 +25,6 @@ public sealed class WorkerCaProviderTests : IDisposable
         _sut = new WorkerCaProvider(_kubernetes, _paths);
     }
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task TakeUp_NothingWanted_IsWhatIsHere() => Assert.Equal(_old.CertificatePem, await _sut.SyncAsync(null, Cancellation));
 

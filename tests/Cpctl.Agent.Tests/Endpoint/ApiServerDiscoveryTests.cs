@@ -25,8 +25,6 @@ public sealed class ApiServerDiscoveryTests
         _discovery = new ApiServerDiscovery(_port, (server, _) => Task.FromResult(server == Announced), _time, NullLogger.Instance);
     }
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Listen_AStrangerAndThenTheOperatorAnnounce_KeepsTheOperatorsServerUntilItIsListed()
     {

@@ -21,8 +21,6 @@ public sealed class LocalEndpointTests : IDisposable
     private readonly ConcurrentDictionary<Uri, bool> _unready = [];
     private readonly List<IDisposable> _owned = [];
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Theory]
     [InlineData("127.0.0.1")]
     [InlineData("::1")]

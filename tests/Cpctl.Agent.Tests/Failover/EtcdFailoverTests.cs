@@ -14,8 +14,6 @@ namespace Cpctl.Agent.Tests.Failover;
 [Trait("Category", "Unit")]
 public sealed class EtcdFailoverTests
 {
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task OpenAndClose_RealRules_TheKernelAgreesAndForgetsWhatNobodyRenews()
     {

@@ -28,8 +28,6 @@ public sealed class EtcdRelayTests : IDisposable
 
     public EtcdRelayTests() => _relay = EtcdRelay.Start([UrlOf(_member)], new EtcdRelayTls(_node.Member, _node.Agent), _time);
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Theory]
     [InlineData(0)]
     [InlineData(40)]

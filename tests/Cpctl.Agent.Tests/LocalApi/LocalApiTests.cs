@@ -47,8 +47,6 @@ public sealed class LocalApiTests : IAsyncDisposable
         _client = new AgentSocketClient(_paths);
     }
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task StatusAsync_AgentHasLooked_GivesTheReport()
     {

@@ -11,8 +11,6 @@ public sealed class KubeletBinarySimulationTests : IDisposable
 {
     private readonly Simulation _node = new();
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     private string Started => File.ReadAllText(_node.Paths.KubeletStartedFile);
 
     private string[] Programs =>

@@ -36,8 +36,6 @@ public sealed class NftTests : IDisposable
 
     private readonly NetworkNamespace _network = NetworkNamespace.Create();
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     private NftCli Real => _network.Nft;
 
     [Fact]

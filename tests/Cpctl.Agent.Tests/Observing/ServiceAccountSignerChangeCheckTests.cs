@@ -13,8 +13,6 @@ public sealed class ServiceAccountSignerChangeCheckTests
 {
     private const string Signer = "/run/token-signer/signer.sock";
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Theory]
     [InlineData(null, Signer, true, true, null)]
     [InlineData(null, Signer, false, true, "it rejects the tokens that pods hold: the external signer must also publish")]

@@ -38,8 +38,6 @@ public sealed class PodNetworkControllerTests : IDisposable
         };
     }
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     private string Routes => _machine.Run("ip route show proto 163 | cut -d' ' -f1");
 
     public void Dispose() => _machine.Dispose();

@@ -55,8 +55,6 @@ public sealed class PodNetworkKernelTests : IDisposable
         }
     }
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     public void Dispose()
     {
         foreach (var machine in _pods.Concat(_machines))

@@ -42,8 +42,6 @@ public sealed class BackupFileServerTests : IDisposable
         };
     }
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     public void Dispose() => _reader.Dispose();
 
     [Fact]

@@ -25,8 +25,6 @@ public sealed class ComponentMetricsProxyTests : IDisposable
         _source = new Uri($"http://{_listener.LocalEndPoint}/metrics");
     }
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     private string Received { get; set; } = "";
 
     public void Dispose()

@@ -15,8 +15,6 @@ public sealed class ConnectionLimiterTests
 
     public ConnectionLimiterTests() => _sut = new ConnectionLimiter(_time);
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Take_AllAreTaken_GetsThatOfTheOldestWhoIsNotLetInOnceItHadItsTime()
     {

@@ -15,8 +15,6 @@ public sealed class MetricsRequestAuthorizerTests
 
     public MetricsRequestAuthorizerTests() => _sut = new MetricsRequestAuthorizer(_reviews, _time);
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Theory]
     [InlineData(null, null, 401)]
     [InlineData(null, "unknown", 401)]

@@ -25,8 +25,6 @@ public sealed class ScrapeConnectionTests : IDisposable
 
     public ScrapeConnectionTests() => _sut = new ScrapeHandler(_node.Paths, _reviews, () => "cpctl_agent_info 1\n", TimeProvider.System);
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     public void Dispose()
     {
         _sut.Dispose();

@@ -22,8 +22,6 @@ internal sealed class ServedPort(CertifiedNode node, Func<IFeatureCollection, Ta
 
     public FakeTimeProvider Time { get; } = new();
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     public async Task<EndPoint> StartAsync(MetricsPortTls tls)
     {
         var listener = new MetricsPortListener(new IPEndPoint(IPAddress.Loopback, 0), tls, Time, NullLogger.Instance);

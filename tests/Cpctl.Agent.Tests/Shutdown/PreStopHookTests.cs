@@ -40,8 +40,6 @@ public sealed class PreStopHookTests : IDisposable
         Report(AgentPhases.ShuttingDown);
     }
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

@@ -14,8 +14,6 @@ public sealed class ApiServerSlotsKernelTests : IDisposable
 
     private readonly NetworkNamespace _network = NetworkNamespace.Create();
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task RedirectAsync_FlippedRepeatedRemoved_KernelAgrees()
     {

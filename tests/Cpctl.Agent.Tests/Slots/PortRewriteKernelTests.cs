@@ -55,8 +55,6 @@ public sealed class PortRewriteKernelTests : IAsyncLifetime
     private readonly NetworkNamespace _client = NetworkNamespace.Create();
     private readonly List<Process> _processes = [];
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     private ApiServerPortSwitch Slots => new([.. _node.Enter, "nft"], () => Route, TimeProvider.System);
 
     public async ValueTask InitializeAsync()

@@ -31,8 +31,6 @@ public sealed class SignedRevisionTests : IDisposable
 
     public SignedRevisionTests() => _cluster = new(TestSpecs.Spec()) { Disk = _paths, Signers = Signers };
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     public void Dispose() => Directory.Delete(_paths.Root, recursive: true);
 
     [Fact]

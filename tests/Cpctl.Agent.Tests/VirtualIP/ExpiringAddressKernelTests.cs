@@ -28,8 +28,6 @@ public sealed class ExpiringAddressKernelTests : IDisposable
         _there.Run("until ip -6 addr show dev v1 | grep -q fe80; do sleep 0.02; done");
     }
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     public void Dispose()
     {
         _here.Dispose();

@@ -9,8 +9,6 @@ public sealed class AddOnDeletionTests
 
     private readonly WatchedCluster _cluster = new();
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Theory]
     [InlineData(Rbac, "clusterrolebindings", null, "cpctl:kube-proxy")]
     [InlineData(Rbac, "clusterrolebindings", null, "cpctl:coredns")]

@@ -11,8 +11,6 @@ public sealed class ClusterHealthRuleTests
 {
     private readonly WatchedCluster _cluster = new();
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Decide_ChecksStop_IsUnknownUntilTheNextOne()
     {

@@ -14,8 +14,6 @@ public sealed class ApiServerProbeTests : IDisposable
     private readonly DirectoryInfo _folder = TemporaryFolder.Create();
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     public void Dispose()
     {
         _listener.Dispose();

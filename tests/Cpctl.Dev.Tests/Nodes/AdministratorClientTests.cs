@@ -149,8 +149,6 @@ public sealed class AdministratorClientTests
         Assert.Null(NodeApi.Problem(end, cancelled.Token));
     }
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     private static Task Answer(FakeExchange exchange) => exchange.RespondAsync(200, """{"kind":"Node"}""");
 
     private static async Task<string> ProblemAsync(Kubernetes sut)

@@ -19,8 +19,6 @@ public sealed class ClusterAdoptionTests(FreshNodes nodes)
     /// <summary>Checks that do not keep the later stages from running.</summary>
     private readonly List<Action> _checks = [];
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Cluster_UnderLoad_IsAdoptedChangedRotatedEjectedAndUpgradedByKubeadm()
     {

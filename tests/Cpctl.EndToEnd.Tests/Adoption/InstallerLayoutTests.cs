@@ -12,8 +12,6 @@ namespace Cpctl.EndToEnd.Tests.Adoption;
 [Trait("Category", "Full")]
 public sealed class InstallerLayoutTests(FreshNodes nodes)
 {
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     /// <summary>Debian 12 has etcd 3.4, so the cluster has the older release of Kubernetes too.</summary>
     [Fact]
     public async Task Cluster_OfKubespray_IsAdoptedUnderLoadAndAbortedAtEveryStep()

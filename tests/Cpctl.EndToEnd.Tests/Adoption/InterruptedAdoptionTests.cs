@@ -11,8 +11,6 @@ namespace Cpctl.EndToEnd.Tests.Adoption;
 [Trait("Category", "Soak")]
 public sealed class InterruptedAdoptionTests(FreshNodes nodes)
 {
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public Task Adoption_AbortedAtEveryStep_LeavesTheNodeAsItWas() => nodes.WithNodesAsync(["aborted1"], async added =>
         {

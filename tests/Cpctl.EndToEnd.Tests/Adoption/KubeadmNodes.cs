@@ -37,8 +37,6 @@ internal static class KubeadmNodes
           versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]
         """;
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     /// <summary>Runs `kubeadm init` and the joins, with kube-proxy and CoreDNS, and starts a pod on each node.</summary>
     /// <param name="prepare">A script for every control-plane node, which runs first.</param>
     /// <param name="change">Changes the ClusterConfiguration.</param>

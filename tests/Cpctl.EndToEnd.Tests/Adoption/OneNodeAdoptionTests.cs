@@ -22,8 +22,6 @@ public sealed class OneNodeAdoptionTests(FreshNodes nodes)
           "providers": [{"aescbc": {"keys": [{"name": "key1", "secret": "'$(head -c 32 /dev/urandom | base64)'"}]}}, {"identity": {}}]}]}' > ../keys/keys.yaml
         """;
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     [Trait("Category", "Nodes")]
     public Task Node_OfKubespray_IsAdoptedAndEjectedWithItsSettings() => nodes.WithNodesAsync(["adopted1"], async added =>

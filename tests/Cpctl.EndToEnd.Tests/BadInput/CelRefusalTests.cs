@@ -19,8 +19,6 @@ public sealed class CelRefusalTests(SharedCluster cluster)
 {
     private const int FirstMinor = 30;
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     private Node First => cluster.Nodes[0];
 
     [Fact]

@@ -7,8 +7,6 @@ namespace Cpctl.EndToEnd.Tests.BadInput;
 [Trait("Category", "Nodes")]
 public sealed class OtherClusterTests(SharedCluster cluster)
 {
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Bootstrap_OnANodeOfAnotherCluster_IsRefusedAndChangesNothing()
     {

@@ -21,8 +21,6 @@ public sealed class AuthorityRotationSoakTests(SharedCluster cluster)
         $"{PkiFolder}/apiserver-etcd-client.crt",
     ];
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task RotateFrontProxy_ANodeIsOff_RefusesASecondRotationAndWaitsForThatNodeByName()
     {

@@ -15,8 +15,6 @@ public sealed class AuthorityRotationTests(SharedCluster cluster)
     private const string EtcdBundle = $"{PkiFolder}/etcd/ca.crt";
     private const string FrontProxyBundle = $"{PkiFolder}/front-proxy-ca.crt";
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     private Node First => cluster.Nodes[0];
 
     [Fact]

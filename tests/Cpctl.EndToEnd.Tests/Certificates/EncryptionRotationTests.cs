@@ -24,8 +24,6 @@ public sealed class EncryptionRotationTests(SharedCluster cluster) : IAsyncDispo
         "get /registry/configmaps/ --prefix -w json "
         + "| jq '[.kvs[] | select(.value[0:12] | @base64d | startswith(\"k8s:enc:\") | not)] | length'";
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     private Node First => cluster.Nodes[0];
 
     [Fact]

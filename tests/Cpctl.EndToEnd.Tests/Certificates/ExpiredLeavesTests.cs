@@ -13,8 +13,6 @@ namespace Cpctl.EndToEnd.Tests.Certificates;
 [Trait("Category", "Soak")]
 public sealed class ExpiredLeavesTests(FreshNodes fresh)
 {
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Leaves_ExpiredWhileAllNodesWereOff_NodesComeBackByThemselves()
     {

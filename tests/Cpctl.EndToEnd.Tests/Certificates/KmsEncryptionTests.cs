@@ -19,8 +19,6 @@ public sealed class KmsEncryptionTests(SharedCluster cluster)
     private const string Name = "kept-by-a-kms";
     private const string Content = "plain-content-of-a-secret";
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Kms_NamedAndRemoved_EncryptsSecretsMeanwhile()
     {

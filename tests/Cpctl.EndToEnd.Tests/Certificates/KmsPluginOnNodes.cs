@@ -11,8 +11,6 @@ internal sealed class KmsPluginOnNodes(IReadOnlyList<Node> nodes)
 
     public const string Program = "/usr/local/bin/kms-plugin";
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     /// <summary>Installs and starts the KMS plugin on every node.</summary>
     public async Task StartAsync()
     {

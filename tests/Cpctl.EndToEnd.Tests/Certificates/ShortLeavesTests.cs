@@ -21,8 +21,6 @@ public sealed class ShortLeavesTests(SharedCluster cluster)
     /// </summary>
     private static readonly string[] Unsteady = ["^kube-controller-manager --", "^kube-scheduler --"];
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Leaves_OfThreeMinutes_AreRenewedAgainAndAgainAndNoRequestFails()
     {

@@ -18,8 +18,6 @@ public sealed class TokenSignerTests(SharedCluster cluster)
     private const string Socket = "/run/token-signer/signer.sock";
     private const string KeyFile = "/root/token-signer.key";
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Signer_SetAndRemoved_EveryTokenStaysValid()
     {

@@ -12,8 +12,6 @@ namespace Cpctl.EndToEnd.Tests.FirstInstall;
 [Trait("Category", "Full")]
 public sealed class OldestReleaseTests(FreshNodes nodes)
 {
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Cluster_InstalledChangedAndBackedUp_IsRestoredWithItsSetting()
     {

@@ -18,8 +18,6 @@ public sealed class PodNetworkTests(FreshNodes nodes)
 
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public Task PodNetwork_WithVxlan_ConnectsPodsAndLeavesNothing() => nodes.WithNodesAsync(["pods1", "pods2"], async both =>
         {

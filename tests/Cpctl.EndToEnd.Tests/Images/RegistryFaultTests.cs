@@ -20,8 +20,6 @@ public sealed class RegistryFaultTests(FreshNodes nodes)
 
     private static readonly TimeSpan Soon = TimeSpan.FromMinutes(3);
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Pull_RegistryWithAFault_SaysWhichAndWorksAfterwards()
     {

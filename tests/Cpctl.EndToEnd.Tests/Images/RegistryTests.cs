@@ -17,8 +17,6 @@ public sealed class RegistryTests(FreshNodes nodes)
 {
     private const string Archive = "/var/lib/cpctl/images.tar";
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     [Trait("Category", "Full")]
     public async Task Images_PulledWithAPassword_InstallANode_AndTheirArchiveFillsAnother()

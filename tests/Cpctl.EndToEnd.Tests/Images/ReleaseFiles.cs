@@ -25,8 +25,6 @@ internal sealed class ReleaseFiles
 
     public string Tarball { get; } = Find("*.tar.gz");
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     public static Task<ReleaseFiles> GetAsync() => Made.Value;
 
     /// <summary>Replaces the development build with the .deb.</summary>

@@ -19,8 +19,6 @@ public sealed class ReleaseGuideTests(FreshNodes nodes)
     private const string Bootstrap = $"cpctl bootstrap --config {ControlPlaneFile.Path}";
     private const string WithCredentials = $"--registry-credentials {ImageRegistry.CredentialsPath}";
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     /// <summary>
     /// Installs from the release's package and image archive, on a node that has no registry but a development image of the same version.
     /// </summary>

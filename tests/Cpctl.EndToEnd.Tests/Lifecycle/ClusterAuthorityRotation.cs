@@ -17,8 +17,6 @@ internal static class ClusterAuthorityRotation
     /// </summary>
     private static readonly TimeSpan WaitLimit = TimeSpan.FromMinutes(25);
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     /// <summary>Rotates the CA, and asserts that it is replaced everywhere and that the old one is refused.</summary>
     /// <param name="stages">Takes the verdict on failed requests, so that one of them does not end the lifecycle.</param>
     public static async Task RotateClusterAuthorityUnderLoadAsync(this LongLivedCluster cluster, Stages stages)

@@ -13,8 +13,6 @@ namespace Cpctl.EndToEnd.Tests.Lifecycle;
 /// <summary>The stages of the lifecycle in which machines or data are lost and brought back.</summary>
 internal static class Disasters
 {
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     /// <summary>
     /// The holder of the virtual address loses its power. Another node takes the address, the worker replaces the lost node as a spare, and
     /// that node returns as a worker without the keys.

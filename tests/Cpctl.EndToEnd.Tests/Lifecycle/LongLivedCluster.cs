@@ -49,8 +49,6 @@ internal sealed class LongLivedCluster(FreshNodes fresh, SshWorkstation workstat
     /// <summary>The release that the cluster has installed by itself, and whose images new machines need; null for none.</summary>
     public PatchRelease? Update { get; set; }
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     /// <summary>
     /// Lets an old API server exit at once. By default, the next restart waits a minute for its watches. It waits as long for a server that
     /// is still in its shutdown delay when etcd drops its old CA.

@@ -10,8 +10,6 @@ namespace Cpctl.EndToEnd.Tests.Machines;
 [Trait("Category", "Soak")]
 public sealed class AddressChangeTests(SharedCluster cluster)
 {
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     private Node First => cluster.Nodes[0];
 
     [Fact]

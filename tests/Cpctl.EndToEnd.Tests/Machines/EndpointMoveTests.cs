@@ -15,8 +15,6 @@ public sealed class EndpointMoveTests(FreshNodes nodes)
 
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(4);
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     private string Address => nodes.VirtualAddressInstaller.VirtualAddress!;
 
     [Fact]

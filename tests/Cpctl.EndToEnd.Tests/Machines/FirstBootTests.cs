@@ -26,8 +26,6 @@ public sealed class FirstBootTests(FreshNodes nodes)
 
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(3);
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public Task UserData_WithAnExpiredTokenAndThenAValidOne_AdmitsOneWorkerToItsPool() => nodes.WithNodesAsync(["cp1", "w1"], async all =>
         {

@@ -8,8 +8,6 @@ namespace Cpctl.EndToEnd.Tests.Machines;
 [Trait("Category", "Full")]
 public sealed class GracefulShutdownTests(SharedCluster cluster)
 {
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Reboot_WithShutdownGracePeriodUnderLoad_FailsNoRequest()
     {

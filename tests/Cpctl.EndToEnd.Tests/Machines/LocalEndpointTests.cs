@@ -9,8 +9,6 @@ public sealed class LocalEndpointTests(FreshNodes nodes)
 {
     private const string ServersFile = "/var/lib/cpctl/api-servers";
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public Task Worker_ListIsTruncatedAndThenNamesOnlyServersThatAreGone_FindsTheApi() =>
         nodes.WithNodesAsync(["before", "after", "sleeper"], async all =>

@@ -15,8 +15,6 @@ public sealed class MachineFaultTests(FreshNodes nodes)
 
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(4);
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public Task Configuration_ThatBreaksTheNodeOrDrifts_GoesBackAndReachesNoOther() =>
         WithPoolAsync(

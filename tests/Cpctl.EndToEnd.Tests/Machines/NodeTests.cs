@@ -8,8 +8,6 @@ namespace Cpctl.EndToEnd.Tests.Machines;
 [Trait("Category", "Nodes")]
 public sealed class NodeTests(FreshNodes nodes)
 {
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Exec_InputAndExitCode_PassUnchanged()
     {

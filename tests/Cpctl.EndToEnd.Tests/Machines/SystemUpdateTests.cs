@@ -58,8 +58,6 @@ public sealed class SystemUpdateTests(FreshNodes nodes)
 
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(4);
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public Task Updates_WithANewKernel_RebootAWorkerAndAControlPlaneNodeInTurn() => WithPoolAsync(["cp1", "w1"], async (all, pool) =>
         {

@@ -23,8 +23,6 @@ public sealed class VirtualAddressTests(FreshNodes nodes)
     /// </summary>
     private static readonly TimeSpan LongestFault = TimeSpan.FromSeconds(10);
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     private Installer Installer => nodes.VirtualAddressInstaller;
 
     private string Address => Installer.VirtualAddress!;

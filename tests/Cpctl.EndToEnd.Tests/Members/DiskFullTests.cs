@@ -17,8 +17,6 @@ public sealed class DiskFullTests(SharedCluster cluster)
         RequestTimeout = TimeSpan.FromSeconds(10),
     };
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Disk_FullOnOneNode_OthersGoOnAndItComesBackWithRoom()
     {

@@ -15,8 +15,6 @@ public sealed class ReplacementTests(SharedCluster cluster)
         RequestTimeout = TimeSpan.FromSeconds(5),
     };
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     private Node First => cluster.Nodes[0];
 
     /// <summary>

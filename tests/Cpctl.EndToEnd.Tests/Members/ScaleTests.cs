@@ -20,8 +20,6 @@ public sealed class ScaleTests(FreshNodes fresh)
     };
     private static readonly TimeSpan Settled = TimeSpan.FromMinutes(3);
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Nodes_OneThreeFiveThree_VotersFollowAndNoWriteIsLost()
     {

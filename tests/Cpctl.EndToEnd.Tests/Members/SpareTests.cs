@@ -36,8 +36,6 @@ public sealed class SpareTests(FreshNodes fresh)
         RequestTimeout = TimeSpan.FromSeconds(5),
     };
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     /// <summary>The worker also keeps its pods, and loses the cluster's keys with each demotion.</summary>
     [Fact]
     [Trait("Category", "Full")]

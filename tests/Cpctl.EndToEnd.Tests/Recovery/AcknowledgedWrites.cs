@@ -8,8 +8,6 @@ namespace Cpctl.EndToEnd.Tests.Recovery;
 /// </summary>
 internal sealed class AcknowledgedWrites(Node on, string name)
 {
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     private string Folder => $"/root/{name}";
 
     /// <param name="through">Whose API server is written to.</param>

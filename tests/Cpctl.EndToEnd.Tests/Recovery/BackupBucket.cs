@@ -17,8 +17,6 @@ internal sealed class BackupBucket(TestAuthority authority, S3Server server) : I
 
     public S3Server Server => server;
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     /// <summary>Starts the store, turns the continuous backup on, and waits until it keeps up.</summary>
     /// <param name="more">Further fields of spec.backup.</param>
     public static Task<BackupBucket> StartAsync(Node node, JsonObject? more = null)

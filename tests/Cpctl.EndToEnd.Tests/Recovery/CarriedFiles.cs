@@ -8,8 +8,6 @@ internal static class CarriedFiles
     public const string Key = "/root/recovery.key";
     public const string Bundle = "/root/bundle.tar.age";
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     /// <summary>Creates a backup bundle and its key on one node, and copies both to another.</summary>
     public static async Task CarryBundleAsync(Node from, Node to)
     {

@@ -19,8 +19,6 @@ public sealed class ContinuousDisasterTests(FreshNodes nodes)
 
     private static readonly TimeSpan Soon = TimeSpan.FromMinutes(5);
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public Task Cluster_LosesItsWriterThenDataThenAllMachines_IsRestoredEachTime() =>
         WithClusterAsync(

@@ -17,8 +17,6 @@ public sealed class DrillTests(FreshNodes nodes)
     private const string Place = "/srv/backups";
     private static readonly TimeSpan Soon = TimeSpan.FromMinutes(6);
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public Task Drill_ByCommandAndBySchedule_PassesTellsWhatIsWrongAndLeavesNothing() => nodes.WithNodeAsync("drill1", async node =>
         {

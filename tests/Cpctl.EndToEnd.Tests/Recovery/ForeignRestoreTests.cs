@@ -25,8 +25,6 @@ public sealed class ForeignRestoreTests(FreshNodes nodes)
         "/root/old/pki/encryption.yaml",
     ];
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Restore_ClusterOfKubeadm_TheSameUnderCpctlOnAnotherMachineAndAnotherJoins()
     {

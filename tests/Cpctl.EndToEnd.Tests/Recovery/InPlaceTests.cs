@@ -14,8 +14,6 @@ public sealed class InPlaceTests(FreshNodes nodes)
     private const string Key = "/root/recovery.key";
     private static readonly string[] Restore = ["restore", Bundle, "--identity", Key, "--in-place"];
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public Task InPlace_OneNode_TwiceAndRefusals_IsWhatItWasThen() => nodes.WithNodesAsync(["back1", "back9"], async added =>
         {

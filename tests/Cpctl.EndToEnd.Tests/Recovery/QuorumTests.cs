@@ -11,8 +11,6 @@ public sealed class QuorumTests(FreshNodes nodes)
 {
     private const int Enough = 100;
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public Task Recover_TheOthersBootAgainAndThenAreDestroyed_TheThirdServesAndAllJoinIt() => WithClusterAsync(3, async all =>
         {

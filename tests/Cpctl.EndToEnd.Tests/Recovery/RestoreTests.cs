@@ -12,8 +12,6 @@ public sealed class RestoreTests(FreshNodes nodes)
 {
     private const string User = "--kubeconfig /root/old.conf --request-timeout=20s";
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     [Trait("Category", "Soak")]
     public async Task Restore_AllNodesGone_TheSameClusterOnAnotherMachineAndOthersJoin() =>

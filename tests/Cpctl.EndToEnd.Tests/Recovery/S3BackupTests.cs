@@ -17,8 +17,6 @@ public sealed class S3BackupTests(FreshNodes nodes)
     private const string Wrong = "not-the-secret-of-end-to-end-tests";
     private static readonly TimeSpan Soon = TimeSpan.FromMinutes(4);
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public Task Backups_ToABucket_AreMadeFetchedAndPruned_AndTroubleIsTold() => nodes.WithNodeAsync("store1", async node =>
         {

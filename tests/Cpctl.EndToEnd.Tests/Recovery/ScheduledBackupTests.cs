@@ -19,8 +19,6 @@ public sealed class ScheduledBackupTests(SharedCluster cluster)
 
     private ControlPlaneEdit Edit => new(First);
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Backups_EveryMinute_AreVerifiedAndPrunedAndTheLossOfTheDestinationOnlyDegrades()
     {

@@ -24,8 +24,6 @@ internal sealed class Shop(Node node) : IAsyncDisposable
 
     private bool _isBackedUp;
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     /// <summary>Runs a script with kubectl and helm, and stops at its first failure.</summary>
     public async Task<string> RunAsync(string script) =>
         (

@@ -14,8 +14,6 @@ public sealed class TakeOverTests(FreshNodes nodes)
 {
     private static readonly string[] Command = ["restore", CarriedFiles.Bundle, "--identity", CarriedFiles.Key, "--take-over", "--yes"];
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public Task TakeOver_OldNodesRunAndOneIsOff_AllYieldAndJoin() =>
         nodes.WithNodesAsync(["old1", "old2", "old3", "heir", "late"], async added =>

@@ -9,8 +9,6 @@ namespace Cpctl.EndToEnd.Tests.Rollouts;
 /// </summary>
 internal sealed class BadRevisionScenario(SharedCluster cluster)
 {
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     /// <param name="name">Of the change.</param>
     /// <param name="interrupt">
     /// What happens to a node between the change and the end of its trial; null for nothing, and then no request may fail either.

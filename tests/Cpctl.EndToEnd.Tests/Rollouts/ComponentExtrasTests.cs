@@ -25,8 +25,6 @@ public sealed class ComponentExtrasTests(SharedCluster cluster)
         ls /proc/$pid/root/mnt/certificates | head -1 | wc -l
         """;
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     private Node First => cluster.Nodes[0];
 
     [Fact]

@@ -10,8 +10,6 @@ namespace Cpctl.EndToEnd.Tests.Rollouts;
 [Trait("Category", "Soak")]
 public sealed class EtcdRolloutTests(SharedCluster cluster)
 {
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Changes_WithAndWithoutABrokenMember_RepairItFirstAndFailNoRequest()
     {

@@ -7,8 +7,6 @@ namespace Cpctl.EndToEnd.Tests.Rollouts;
 [Trait("Category", "Soak")]
 public sealed class FullNodeTests(SharedCluster cluster)
 {
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task ApiServerSetting_ANodeIsFull_WaitsThereAndEvictsNothing()
     {

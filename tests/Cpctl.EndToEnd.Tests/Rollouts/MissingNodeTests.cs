@@ -20,8 +20,6 @@ public sealed class MissingNodeTests(SharedCluster cluster)
     /// </summary>
     private static readonly TimeSpan UnknownWithin = TimeSpan.FromMinutes(3);
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Node_SwitchedOff_OthersGoOnExceptWhereEtcdRestarts()
     {

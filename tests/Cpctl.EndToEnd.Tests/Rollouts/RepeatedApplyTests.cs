@@ -14,8 +14,6 @@ public sealed class RepeatedApplyTests(SharedCluster cluster)
 {
     private const int Times = 3;
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     private Node First => cluster.Nodes[0];
 
     [Fact]

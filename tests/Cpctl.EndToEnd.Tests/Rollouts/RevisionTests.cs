@@ -14,8 +14,6 @@ public sealed class RevisionTests(SharedCluster cluster) : IAsyncDisposable
     private const int Edits = 20;
     private const int Kept = 10;
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     [Trait("Category", "Full")]
     public async Task Burst_OfTwentyEditsWhilePaused_MakesThreeRevisionsAtMostAndTheLastOneWins()

@@ -12,8 +12,6 @@ public sealed class RolloutSoakTests(SharedCluster cluster)
 
     private static readonly TimeSpan BetweenKills = TimeSpan.FromSeconds(4);
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task ApiServerSetting_AgentsAndOperatorsKilledMeanwhile_ReachesEveryNodeWithoutAFailedRequest()
     {

@@ -20,8 +20,6 @@ internal static class RolloutSteps
         RequestTimeout = TimeSpan.FromSeconds(20),
     };
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     public static ControlPlaneEdit Edit(this SharedCluster cluster) => new(cluster.Nodes[0]);
 
     public static Task<ClusterLoad> LoadAsync(this SharedCluster cluster) =>

@@ -20,8 +20,6 @@ public sealed class StructuredAccessTests(SharedCluster cluster)
     private const string Exempt = "default";
     private const string Guarded = "kube-public";
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     private Node First => cluster.Nodes[0];
 
     [Fact]

@@ -22,8 +22,6 @@ public sealed class AutomaticUpdateTests(FreshNodes fresh)
 
     private string Installed => fresh.Toolchain.Kubernetes.Version;
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     [Trait("Category", "Nodes")]
     [Trait("Category", "Full")]

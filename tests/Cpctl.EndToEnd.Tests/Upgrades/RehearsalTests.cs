@@ -38,8 +38,6 @@ public sealed class RehearsalTests(FreshNodes fresh)
         nft list tables | grep rehearsal; pgrep -af '/rehearsal/key[s]'; true
         """;
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Rehearsals_OfAFaultyAndAFixedRelease_HoldOnlyTheFaultyOne()
     {

@@ -28,8 +28,6 @@ public sealed class ReleasedCommitTests(FreshNodes nodes)
 
     public static TheoryData<string> Commits => [.. ReleasedCommit.All];
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Theory]
     [MemberData(nameof(Commits))]
     public async Task Cluster_OfAReleasedCommit_IsHealthyUpgradesAndItsBundleRestores(string commit)

@@ -29,8 +29,6 @@ public sealed class TrialTests(FreshNodes fresh)
         RequestTimeout = TimeSpan.FromSeconds(20),
     };
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Trial_UndoneAndCommittedUnderLoadWithKilledOperators_CostsNoRequestAndNoWrite()
     {

@@ -21,8 +21,6 @@ internal sealed class UpdatedCluster(FreshNodes fresh, Node[] nodes, ReleaseServ
 
     public ControlPlaneEdit Edit => new(First);
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     /// <param name="names">Control-plane nodes begin with cp.</param>
     /// <param name="verifyTimeout">How long a bad release takes to show.</param>
     public static Task RunAsync(FreshNodes fresh, string[] names, string verifyTimeout, Func<UpdatedCluster, Task> test) =>

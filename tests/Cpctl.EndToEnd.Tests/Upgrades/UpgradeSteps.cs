@@ -10,8 +10,6 @@ internal static class UpgradeSteps
 {
     public static readonly TimeSpan Limit = TimeSpan.FromMinutes(6);
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     /// <summary>Returns settings with which an old API server ends its watches at once, and not after a minute.</summary>
     public static JsonObject ShortDrains()
     {

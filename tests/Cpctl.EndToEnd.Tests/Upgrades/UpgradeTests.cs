@@ -38,8 +38,6 @@ public sealed class UpgradeTests(SharedCluster cluster)
 
     private int NewEtcdMinor => ReleaseVersion.Parse(NewEtcd).Minor;
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Upgrade_BrokenOnTheSecondNode_GoesBackThereAndLosesNoWrite()
     {

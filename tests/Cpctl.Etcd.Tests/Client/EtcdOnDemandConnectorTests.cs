@@ -13,8 +13,6 @@ public sealed class EtcdOnDemandConnectorTests
     /// <summary>The timeout for a dead connection to fail. Without TCP timeouts, a read would wait for 15 minutes or for ever.</summary>
     private static readonly TimeSpan WaitLimit = TimeSpan.FromMinutes(1);
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Connect_MachineGoesSilent_ItsConnectionsEndAndThatOfASlowMemberLasts()
     {

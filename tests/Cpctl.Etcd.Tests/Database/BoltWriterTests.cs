@@ -17,8 +17,6 @@ public sealed class BoltWriterTests
         Gen.OneOf(Gen.Const(1024), Gen.Const(4096), Gen.Const(65536))
     );
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Theory]
     [InlineData(2100)]
     [InlineData(4200)]

@@ -12,8 +12,6 @@ public sealed class DatabaseInspectorTests
 {
     private static readonly ulong[] Nasty = [0, 1, 2, 16, 0xFFFF, 0x7FFFFFFF, 0xFFFFFFFF, ulong.MaxValue, long.MaxValue];
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

@@ -9,8 +9,6 @@ namespace Cpctl.Etcd.Tests.Real;
 [Trait("Category", "Etcd")]
 public sealed class ClusterEpochProbeTests
 {
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Observe_ALaterClusterAppearsAfterQuietRounds_TheNextRoundYieldsToIt()
     {

@@ -10,8 +10,6 @@ public sealed class DivergedMemberRepairTests
 {
     private static readonly TimeSpan WaitLimit = TimeSpan.FromSeconds(60);
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Theory]
     [InlineData("bookworm", "cp2", Traits = ["Category", "Full"])]
     [InlineData("testing", "cp2", Traits = ["Category", "Full"])]

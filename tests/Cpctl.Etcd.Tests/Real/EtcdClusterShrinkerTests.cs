@@ -13,8 +13,6 @@ public sealed class EtcdClusterShrinkerTests
     private const string Stays = "cp2";
     private static readonly TimeSpan WaitLimit = TimeSpan.FromSeconds(60);
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Theory]
     [InlineData("bookworm", false, Traits = ["Category", "Full"])]
     [InlineData("trixie", false, Traits = ["Category", "Full"])]

@@ -6,8 +6,6 @@ namespace Cpctl.Etcd.Tests.Real;
 [Trait("Category", "Etcd")]
 public sealed class EtcdGateStoreTests
 {
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Ask_ManyClaimsAtOnce_OneGetsTheGrant_AndAnotherAfterItsRelease()
     {

@@ -10,8 +10,6 @@ namespace Cpctl.Etcd.Tests.Real;
 [Trait("Category", "Etcd")]
 public sealed class EtcdMemberClientTests
 {
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Theory]
     [MemberData(nameof(EtcdRelease.Suites), MemberType = typeof(EtcdRelease))]
     public async Task Calls_OneMember_AnswerTyped(string suite)

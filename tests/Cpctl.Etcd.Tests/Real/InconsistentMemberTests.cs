@@ -11,8 +11,6 @@ public sealed class InconsistentMemberTests
 {
     private static readonly TimeSpan WaitLimit = TimeSpan.FromSeconds(60);
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Theory]
     [InlineData("bookworm", Traits = ["Category", "Full"])]
     [InlineData("testing")]

@@ -9,8 +9,6 @@ public sealed class LaunchTests
 {
     private static readonly TimeSpan Soon = TimeSpan.FromSeconds(20);
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Launch_FirstStart_BecomesEtcdAndStampsTheDirectory()
     {

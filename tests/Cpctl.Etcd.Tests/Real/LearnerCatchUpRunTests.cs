@@ -15,8 +15,6 @@ public sealed class LearnerCatchUpRunTests
 
     private static readonly TimeSpan Soon = TimeSpan.FromSeconds(30);
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Theory]
     [InlineData("bookworm")]
     [InlineData("testing")]

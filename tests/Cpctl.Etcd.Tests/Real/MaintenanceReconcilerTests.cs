@@ -19,8 +19,6 @@ public sealed class MaintenanceReconcilerTests
     private readonly FakeTimeProvider _time = new();
     private string? _leader;
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     private EtcdLatencyStatus? Latency => _kubernetes.GetControlPlane().Status?.Etcd?.Latency;
 
     private EtcdConsistencyCheckStatus? Comparison => _kubernetes.GetControlPlane().Status?.Etcd?.Comparison;

@@ -10,8 +10,6 @@ public sealed class ReleaseChangeTests
     private static readonly TimeSpan Soon = TimeSpan.FromSeconds(30);
     private static readonly string[] Names = ["cp1", "cp2", "cp3"];
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     [Trait("Category", "Long")]
     public async Task Upgrade_MemberByMemberUnderLoad_CanBeTakenBackUntilTheLast()

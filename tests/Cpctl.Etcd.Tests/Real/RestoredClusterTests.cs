@@ -21,8 +21,6 @@ public sealed class RestoredClusterTests
         Gen.Frequency((1, Gen.Const(-1)), (4, Gen.Int[0, 300]), (1, Gen.Int[4000, 12_000]))
     ).Array[1, 120];
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Theory]
     [InlineData("bookworm", Traits = ["Category", "Full"])]
     [InlineData("trixie", Traits = ["Category", "Full"])]

@@ -10,8 +10,6 @@ public sealed class RoomTests
 {
     private const long Quota = 1 << 20;
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Theory]
     [InlineData("bookworm")]
     [InlineData("testing")]

@@ -7,8 +7,6 @@ namespace Cpctl.Etcd.Tests.Real;
 [Trait("Category", "Etcd")]
 public sealed class SetByHandTests
 {
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Theory]
     [InlineData("bookworm")]
     [InlineData("testing")]

@@ -9,8 +9,6 @@ namespace Cpctl.Etcd.Tests.Real;
 [Trait("Category", "Etcd")]
 public sealed class SnapshotInspectionTests
 {
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Theory]
     [MemberData(nameof(EtcdRelease.Suites), MemberType = typeof(EtcdRelease))]
     public async Task Inspect_RealSnapshot_AgreesWithEtcdsOwnTool(string suite)

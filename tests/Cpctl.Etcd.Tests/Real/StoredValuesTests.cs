@@ -11,8 +11,6 @@ public sealed class StoredValuesTests
     private const string Prefix = "/registry/secrets/";
     private const int Keys = 150;
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Read_MorePagesThanOne_GivesEveryKeyOfThePrefixAsOfOneMoment()
     {

@@ -37,8 +37,6 @@ internal sealed class TestCluster : IAsyncDisposable
 
     internal IReadOnlyCollection<string> Endpoints => [.. _members.Values.Select(m => m.ClientUrl)];
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     internal static async Task<TestCluster> CreateAsync(string suite) => new(await EtcdRelease.OfSuiteAsync(suite));
 
     /// <summary>A cluster of one running member.</summary>

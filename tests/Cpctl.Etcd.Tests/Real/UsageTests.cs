@@ -14,8 +14,6 @@ public sealed class UsageTests
 {
     private const string Hot = "/registry/configmaps/shop/hot";
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Theory]
     [InlineData("bookworm")]
     [InlineData("testing")]

@@ -14,8 +14,6 @@ public sealed class WholeLogTests
 {
     private static readonly string[] Names = ["cp1", "cp2", "cp3"];
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Theory]
     [InlineData("bookworm", Traits = ["Category", "Full"])]
     [InlineData("trixie", Traits = ["Category", "Full"])]

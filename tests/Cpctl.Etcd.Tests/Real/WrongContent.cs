@@ -12,8 +12,6 @@ internal static class WrongContent
 {
     private const string Right = "value-that-everybody-holds";
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     /// <summary>Stops the member, changes a value in its database, and starts it without its own check.</summary>
     internal static async Task PutIntoAsync(TestCluster cluster, string name)
     {

@@ -12,8 +12,6 @@ public sealed class RestoredDirBuilderTests : IDisposable
     private static readonly KeyEditor KeepAll = (_, _) => RestoreKeyAction.Keep;
     private readonly DirectoryInfo _directory = TemporaryFolder.Create();
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     private string Target => Path.Combine(_directory.FullName, "data");
 
     [Fact]

@@ -10,8 +10,6 @@ public sealed class PollingTests
     private readonly FakeTimeProvider _time = new();
     private readonly List<string> _said = [];
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     private Polling Sut => new(_time);
 
     [Fact]

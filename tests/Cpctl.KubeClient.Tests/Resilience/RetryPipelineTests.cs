@@ -9,8 +9,6 @@ public sealed class RetryPipelineTests
     private readonly FakeTimeProvider _time = new();
     private int _calls;
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public void All_NamesAndLimits_AreSetAndUnique()
     {

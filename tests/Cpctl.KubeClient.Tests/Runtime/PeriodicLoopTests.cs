@@ -13,8 +13,6 @@ public sealed class PeriodicLoopTests
 
     public PeriodicLoopTests() => _failures = new FailureTracker(_time);
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Theory]
     [InlineData(0, 5000, 5000)]
     [InlineData(20, 5000, 5480)]

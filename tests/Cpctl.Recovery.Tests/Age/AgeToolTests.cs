@@ -8,8 +8,6 @@ public sealed class AgeToolTests : IDisposable
 {
     private readonly DirectoryInfo _directory = TemporaryFolder.Create();
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     public void Dispose() => _directory.Delete(recursive: true);
 
     [Theory]

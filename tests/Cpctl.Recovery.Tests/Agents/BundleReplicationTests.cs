@@ -62,8 +62,6 @@ public sealed class BundleReplicationTests : IDisposable
             };
     }
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     private string Own => _node.Paths.At("srv/backups");
 
     private string[] Stored => Directory.Exists(Own) ? [.. Directory.GetFiles(Own).Select(path => Path.GetFileName(path)).Order()] : [];

@@ -18,8 +18,6 @@ public sealed class NodeBackupRunnerTests : IDisposable
 
     public NodeBackupRunnerTests() => _store = new BundleStore(new DirectoryDestination(Path.Combine(_root, "there")));
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     public void Dispose()
     {
         _store.Dispose();

@@ -13,8 +13,6 @@ namespace Cpctl.Recovery.Tests.Agents;
 [Trait("Category", "Etcd")]
 public sealed class PointInTimeTestRestoreTests
 {
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Advance_WithAndWithoutSegments_ReachesAMomentOrNamesTheReason()
     {

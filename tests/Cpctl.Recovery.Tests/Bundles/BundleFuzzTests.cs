@@ -16,8 +16,6 @@ public sealed class BundleFuzzTests : IDisposable
     private const int Many = 500_000;
     private readonly SampleBundle _sample = new();
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     public void Dispose() => _sample.Dispose();
 
     [Fact]

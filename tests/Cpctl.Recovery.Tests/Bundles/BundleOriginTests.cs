@@ -14,8 +14,6 @@ public sealed class BundleOriginTests : IDisposable
     private static readonly SignerSet Other = SampleCluster.NewSigners();
     private readonly SampleBundle _sample = new();
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     public void Dispose() => _sample.Dispose();
 
     [Fact]

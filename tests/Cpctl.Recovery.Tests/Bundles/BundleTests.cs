@@ -13,8 +13,6 @@ public sealed class BundleTests : IDisposable
 {
     private readonly SampleBundle _sample = new();
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     public void Dispose() => _sample.Dispose();
 
     [Fact]

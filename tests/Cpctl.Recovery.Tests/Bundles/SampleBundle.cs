@@ -9,8 +9,6 @@ internal sealed class SampleBundle : IDisposable
 {
     private readonly DirectoryInfo _directory = TemporaryFolder.Create();
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     public static string Snapshot { get; } = Path.Combine(AppContext.BaseDirectory, "Data", "snapshot.db");
 
     public string At(string name) => Path.Combine(_directory.FullName, name);

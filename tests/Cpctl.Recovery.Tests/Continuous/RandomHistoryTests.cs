@@ -13,8 +13,6 @@ namespace Cpctl.Recovery.Tests.Continuous;
 [Trait("Category", "Etcd")]
 public sealed class RandomHistoryTests
 {
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     public static TheoryData<int> MoreSeeds => [.. Enumerable.Range(100, 20)];
 
     [Theory]

@@ -59,8 +59,6 @@ internal sealed class RealEtcd : IAsyncDisposable
 
     public Etcdserverpb.Lease.LeaseClient Leases { get; }
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     public static async Task<RealEtcd> StartAsync(string suite, string data, Certificates certificates, string peer, params string[] flags)
     {
         var etcd = new RealEtcd(await EtcdRelease.OfSuiteAsync(suite), data, certificates, peer, flags);

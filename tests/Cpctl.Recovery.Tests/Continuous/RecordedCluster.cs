@@ -56,8 +56,6 @@ internal sealed class RecordedCluster : IAsyncDisposable
 
     public ConcurrentQueue<string> Warnings { get; } = [];
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     public static async Task<RecordedCluster> StartAsync(string suite = "trixie", params string[] flags)
     {
         var cluster = new RecordedCluster(suite);

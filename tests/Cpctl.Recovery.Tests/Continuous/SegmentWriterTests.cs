@@ -11,8 +11,6 @@ namespace Cpctl.Recovery.Tests.Continuous;
 [Trait("Category", "Etcd")]
 public sealed class SegmentWriterTests
 {
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     /// <summary>#1045: a write was lost because a lease expired during the replay.</summary>
     [Fact]
     public async Task Key_RewrittenWithoutTheLeaseThatThenEnds_IsRestored()

@@ -31,8 +31,6 @@ public sealed class BackupBundleCreatorTests : IDisposable
         AtomicFile.Write(_paths.EncryptionConfigFile, "kind: EncryptionConfiguration\n", FileModes.Secret);
     }
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     private string Output => _paths.At("tmp/backup.tar.age");
 
     private IEnumerable<string> Left => Directory.EnumerateFiles(_paths.BackupDirectory).Concat(Directory.EnumerateFiles(_paths.At("tmp")));

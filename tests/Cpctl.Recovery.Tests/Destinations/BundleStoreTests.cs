@@ -12,8 +12,6 @@ public sealed class BundleStoreTests : IDisposable
     private static readonly SignerSet Signers = SampleCluster.NewSigners();
     private readonly string _root = TemporaryFolder.Create().FullName;
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     private string There => Path.Combine(_root, "there");
 
     public void Dispose() => Directory.Delete(_root, recursive: true);

@@ -9,8 +9,6 @@ public sealed class ConversionWebhookRedirectorTests
 {
     private const string Service = "service: {namespace: shop, name: convert, path: /c, port: 8443}";
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Edit_OperatorWasInstalledAgain_UsesItsPresentAddressAndAuthority()
     {

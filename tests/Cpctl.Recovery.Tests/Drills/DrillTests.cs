@@ -26,8 +26,6 @@ public sealed class DrillTests : IDisposable
         AtomicFile.Write(Path.Combine(_paths.DrillDirectory, "etcd/member/snap/db"), "half", FileModes.Secret);
     }
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     public void Dispose() => Directory.Delete(_paths.Root, recursive: true);
 
     [Fact]

@@ -33,8 +33,6 @@ public sealed class FileKeyExportTests : IDisposable
     /// <summary>Everything that the node has received.</summary>
     private readonly List<string> _received = [];
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     private BackupOpenDependencies Access =>
         StoredChain.Access with
         {

@@ -12,8 +12,6 @@ public sealed class InPlaceSimulationTests
 {
     private const int MoreThanAll = 100;
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

@@ -18,8 +18,6 @@ public sealed class KubeadmBundleTests : IDisposable
 {
     private readonly StoredKubeadmNode _node = new();
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     public void Dispose() => _node.Dispose();
 
     [Theory]

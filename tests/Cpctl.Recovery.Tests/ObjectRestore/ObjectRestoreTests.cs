@@ -34,8 +34,6 @@ public sealed class ObjectRestoreTests
     /// <summary>A clock on which every wait has run out at its first check.</summary>
     private static FakeTimeProvider Hurried => new() { AutoAdvanceAmount = TimeSpan.FromMinutes(2) };
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Restore_Namespace_CreatesTheSecretBeforeItsOwnerAndLinksItAfterwards()
     {

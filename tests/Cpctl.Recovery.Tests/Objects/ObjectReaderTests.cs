@@ -8,8 +8,6 @@ namespace Cpctl.Recovery.Tests.Objects;
 [Trait("Category", "Unit")]
 public sealed class ObjectReaderTests
 {
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Theory]
     [InlineData("shop", "", "", null, "a b c shop w")]
     [InlineData("shop other", "configmap", "", null, "a b c d")]

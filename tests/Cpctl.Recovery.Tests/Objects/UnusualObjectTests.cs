@@ -9,8 +9,6 @@ namespace Cpctl.Recovery.Tests.Objects;
 [Trait("Category", "Unit")]
 public sealed class UnusualObjectTests
 {
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Theory]
     [InlineData("""{"steps":[null,80]}""", 0)]
     [InlineData("""[9223372036854775807,1e308,-0.0,1.0000000000000002]""", 0)]

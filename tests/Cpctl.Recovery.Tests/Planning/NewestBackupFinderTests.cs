@@ -10,8 +10,6 @@ namespace Cpctl.Recovery.Tests.Planning;
 [Trait("Category", "Unit")]
 public sealed class NewestBackupFinderTests
 {
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Theory]
     [InlineData(null)]
     [InlineData("12")]

@@ -11,8 +11,6 @@ namespace Cpctl.Recovery.Tests.PointsInTime;
 [Trait("Category", "Unit")]
 public sealed class PointInTimeReaderTests
 {
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Theory]
     [InlineData("8", 8, "")]
     [InlineData("9", 9, "c9")]

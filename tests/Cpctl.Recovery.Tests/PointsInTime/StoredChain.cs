@@ -48,8 +48,6 @@ internal sealed class StoredChain : IDisposable
             null
         );
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     public static Task<OpenedBundle> OpenAsync(string place, string at, string keyFile) =>
         PointInTimeReader.OpenAsync(Access, new BackupSource(place, at, [keyFile]), Cancellation);
 

@@ -10,8 +10,6 @@ namespace Cpctl.Recovery.Tests.Quorum;
 [Trait("Category", "Etcd")]
 public sealed class EtcdDataSummaryTests
 {
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Read_ADiskAndItsBundle_CompareByRevision_AndOnlyTheControlPlanesLeasesTellTheTime()
     {

@@ -22,8 +22,6 @@ public sealed class QuorumObserverTests : IDisposable
         _pool = new EtcdClientPool(EtcdCredentialFiles.Agent(_node.Paths));
     }
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     private string Url => $"https://127.0.0.2:{((IPEndPoint)_other.LocalEndpoint).Port}";
 
     private QuorumObserver Reader => new(_node.Paths, _node.Identity, _pool, TimeProvider.System);

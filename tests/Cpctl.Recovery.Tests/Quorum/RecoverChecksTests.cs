@@ -13,8 +13,6 @@ public sealed class RecoverChecksTests : IDisposable
 {
     private readonly RecoveryNode _node = new();
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     private static SilentProgress Silent => new();
 
     public void Dispose() => _node.Dispose();

@@ -9,8 +9,6 @@ namespace Cpctl.Recovery.Tests.Restore;
 [Trait("Category", "Unit")]
 public sealed class BackupRestoreCheckTests
 {
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Theory]
     [InlineData(-3, 0)]
     [InlineData(3, 1)]

@@ -13,8 +13,6 @@ namespace Cpctl.Recovery.Tests.Restore;
 [Trait("Category", "Unit")]
 public sealed class ReleasedBundleTests
 {
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Theory]
     [MemberData(nameof(ReleaseFixture.Commits), MemberType = typeof(ReleaseFixture))]
     public async Task Bundle_OfARelease_GivesItsKeysObjectsAndADataDirectory(string commit)

@@ -27,8 +27,6 @@ public sealed class RevisionFloorTests : IDisposable
     private readonly ReleaseFixture _release = new("7a5a774f");
     private readonly List<string> _warnings = [];
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     private string Place => _release.Paths.At("backups");
 
     public void Dispose() => _release.Dispose();

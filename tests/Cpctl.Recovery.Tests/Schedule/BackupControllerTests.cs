@@ -13,8 +13,6 @@ public sealed class BackupControllerTests
     private readonly FakeKubernetes _api = new() { HasSilentWatches = true };
     private readonly FakeTimeProvider _time = new(Now);
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Theory]
     [InlineData(false, 1)]
     [InlineData(true, 0)]

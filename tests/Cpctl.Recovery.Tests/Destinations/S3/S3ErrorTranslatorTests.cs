@@ -9,8 +9,6 @@ namespace Cpctl.Recovery.Tests.Destinations.S3;
 [Trait("Category", "Unit")]
 public sealed class S3ErrorTranslatorTests
 {
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Theory]
     [InlineData(403, "InvalidAccessKeyId", "the store does not know the access key")]
     [InlineData(403, "AccessDenied", "the access key has no permission for this")]

@@ -29,8 +29,6 @@ internal sealed class S3Server : IDisposable
 
     public Uri Endpoint => new($"{(_tls.Length > 0 ? "https" : "http")}://{Address}");
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     /// <summary>Starts the S3 server and creates its bucket.</summary>
     /// <param name="host">An address of this machine.</param>
     public static async Task<S3Server> StartAsync(string host = "127.0.0.1")

@@ -19,8 +19,6 @@ public sealed class S3StoreTests(S3ServerFixture fixture) : IClassFixture<S3Serv
     /// <summary>Random content that is slightly larger than two parts of a multipart upload.</summary>
     private static readonly byte[] Large = RandomNumberGenerator.GetBytes((2 * S3Upload.SmallestPart) + 4_321);
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Theory]
     [InlineData("")]
     [InlineData("clusters/blue")]

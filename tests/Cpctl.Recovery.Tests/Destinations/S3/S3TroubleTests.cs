@@ -11,8 +11,6 @@ public sealed class S3TroubleTests(S3ServerFixture fixture) : IClassFixture<S3Se
 {
     private const string Name = "cpctl-20261123T070000Z-cp2.tar.age";
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task List_WrongSecret_NamesWhereItIsFrom_AndNeverTheSecret()
     {

@@ -9,8 +9,6 @@ public sealed class VersionedBucketTests
 {
     private static readonly string Name = StoredBundles.NameOf(1);
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     [Theory]
     [InlineData(1000, "0123456789abcdef0123456789abcdef")]
     [InlineData(1000, "not/hexadecimal")]

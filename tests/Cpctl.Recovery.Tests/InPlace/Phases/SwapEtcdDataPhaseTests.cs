@@ -25,8 +25,6 @@ public sealed class SwapEtcdDataPhaseTests : IDisposable
         _node.WriteData(_recovery.Files.Building, _recovery.Member);
     }
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     private DataDirectoryValidator Present => new(_node.Paths.EtcdDataDirectory);
 
     public void Dispose() => _node.Dispose();

@@ -38,8 +38,6 @@ internal sealed class RealApiServer : IAsyncDisposable
             BearerToken = Token,
         };
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     /// <param name="prefix">The first part of the server's keys in etcd, without slashes.</param>
     public static async Task<RealApiServer> StartAsync(string folder, Certificates certificates, string etcd, string prefix)
     {

@@ -35,8 +35,6 @@ public sealed class RealCluster : IAsyncLifetime
 
     internal RealApiServer Api { get; private set; } = null!;
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     public async ValueTask InitializeAsync()
     {
         var certificates = new Certificates(At("pki"));

@@ -10,8 +10,6 @@ public sealed class ExternalClusterSnapshotTests : IDisposable
     private static readonly string Snapshot = Path.Combine(AppContext.BaseDirectory, "Data", "snapshot.db");
     private readonly string _directory = TemporaryFolder.Create().FullName;
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     [Fact]

@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 
-namespace Cpctl.Temporary;
+namespace Cpctl.Ambient;
 
 /// <summary>Keeps every test program, and what it starts, away from the developer's AWS account and from the metadata service.</summary>
 internal static class AwsIsolation

@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 
-namespace Cpctl.Temporary;
+namespace Cpctl.Ambient;
 
 /// <summary>The folders that outlast a run of the tests.</summary>
 internal static class TestFolders
