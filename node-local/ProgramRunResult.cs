@@ -49,10 +49,9 @@ public sealed record ProgramRunResult(int ExitCode, string Output, string Error)
                 Environment = { ["LC_ALL"] = "C" },
             };
             using var process = ExternalPrograms.Start(start);
-            var output = process.StandardOutput.ReadToEndAsync(cancellationToken);
-            var error = process.StandardError.ReadToEndAsync(cancellationToken);
+            var (output, error) = await process.ReadAllTextAsync(cancellationToken);
             await process.WaitForExitAsync(cancellationToken);
-            return new ProgramRunResult(process.ExitCode, await output, await error);
+            return new ProgramRunResult(process.ExitCode, output, error);
         }
         catch (Win32Exception e)
         {

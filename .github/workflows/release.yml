@@ -22,17 +22,22 @@ jobs:
       - name: Install tools
         run: |
           apt-get update
-          apt-get install -y --no-install-recommends ca-certificates curl gh git libicu72 python3 skopeo
+          apt-get install -y --no-install-recommends ca-certificates curl gh git libatomic1 libicu72 python3 skopeo
           git config --global --add safe.directory '*'
 
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
           persist-credentials: false
 
-      - uses: actions/setup-dotnet@v5
+      - uses: actions/setup-dotnet@v6
         with:
           global-json-file: global.json
+
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
+          package-manager-cache: false
 
       - name: Check that the tag names the program's version
         run: |

@@ -32,7 +32,7 @@ public sealed class NodeTaskSystemdUnit(NodeServices services)
             // Lock out other operations on this node, including `cpctl machine repair`, which would restore the agent.
             using var only = NodeOperationLock.Take(_paths);
             var result = await CarryOutAsync(task, Say, cancellationToken);
-            await log.WriteLineAsync(result.Problem ?? "done");
+            await log.WriteLineAsync(result.Problem ?? "done", CancellationToken.None);
             var text = JsonSerializer.SerializeToUtf8Bytes(result, NodeTaskJson.Default.NodeTaskResult);
             AtomicFile.Write(NodeTaskFiles.Result(_paths), text, FileModes.Secret);
         }

@@ -78,13 +78,13 @@ public sealed class KubeadmCertificateRenewal(NodeServices services, TextWriter 
         }
 
         foreach (var problem in plan.Problems)
-            await progress.WriteLineAsync($"warning: {problem}");
+            await progress.WriteLineAsync($"warning: {problem}", CancellationToken.None);
         if (plan.Files.Count == 0)
-            await output.WriteLineAsync($"{node.Name} has no certificate to renew");
+            await output.WriteLineAsync($"{node.Name} has no certificate to renew", CancellationToken.None);
         else if (!IsDryRun)
             await WriteAsync(plan);
         foreach (var path in plan.Files.Keys)
-            await output.WriteLineAsync($"{node.Name} {(IsDryRun ? "would renew" : "has renewed")} {path}");
+            await output.WriteLineAsync($"{node.Name} {(IsDryRun ? "would renew" : "has renewed")} {path}", CancellationToken.None);
         if (!IsDryRun)
             await ApplyAsync(node, cancellationToken);
     }
@@ -142,7 +142,7 @@ public sealed class KubeadmCertificateRenewal(NodeServices services, TextWriter 
                 "etcd needs most of its members, so renew the other control-plane nodes. `cpctl doctor` names other causes.",
                 cancellationToken
             );
-            await output.WriteLineAsync($"the API server of {node.Name} works");
+            await output.WriteLineAsync($"the API server of {node.Name} works", CancellationToken.None);
         }
         catch (CriException e)
         {

@@ -3,10 +3,8 @@ using Cpctl.Agent.State;
 namespace Cpctl.Agent.Planning;
 
 /// <summary>The next step of a plan. Every step can be repeated, because each is decided from a fresh observation.</summary>
-internal abstract record ApplyStep
+internal closed record ApplyStep
 {
-    private ApplyStep() { }
-
     /// <summary>The step's description in the journal and the log.</summary>
     public abstract string Text { get; }
 

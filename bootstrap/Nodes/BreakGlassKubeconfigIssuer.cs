@@ -64,7 +64,7 @@ public sealed class BreakGlassKubeconfigIssuer(NodeServices services, TextWriter
         var kubeconfig = Issue(signers, user, server, life);
         journal.Append(JournalPhase, null, PhaseJournalState.Done, detail);
         if (file is null or "-")
-            await output.WriteAsync(kubeconfig);
+            await output.WriteAsync(kubeconfig, CancellationToken.None);
         else
             AtomicFile.Write(file, kubeconfig, FileModes.Secret);
         var hasEvent = await TryRecordEventAsync(node, signers, detail, cancellationToken);

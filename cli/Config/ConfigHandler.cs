@@ -26,7 +26,7 @@ internal sealed class ConfigHandler(CliServices services)
     {
         var (text, objects) = await ConfigFile.MigrateAsync(file, cancellationToken);
         // Filter out control characters only on a terminal, so that a redirected file keeps characters such as carriage returns.
-        await (services.Console.OutIsTerminal ? services.Console.Out : services.Console.Out.Plain).WriteAsync(text);
+        await (services.Console.OutIsTerminal ? services.Console.Out : services.Console.Out.Plain).WriteAsync(text, CancellationToken.None);
         await services.Console.Error.WriteLineAsync(
             objects switch
             {

@@ -32,7 +32,7 @@ internal sealed class StatusWatch(CliConsole console, TimeProvider time)
     private async Task DrawAsync(LiveClusterOverview cluster, CancellationToken cancellationToken)
     {
         var output = console.Out.Plain;
-        await output.WriteAsync(Enter);
+        await output.WriteAsync(Enter, CancellationToken.None);
         try
         {
             for (var drawn = ""; ; await Task.Delay(Tick, time, cancellationToken))
@@ -49,13 +49,13 @@ internal sealed class StatusWatch(CliConsole console, TimeProvider time)
                 );
                 var screen = $"\e[H{string.Join("\r\n", lines.Zip(styles, (line, style) => $"\e[2K\e[{style}m{line}\e[0m"))}\e[J";
                 if ($"{window}{screen}" != drawn)
-                    await output.WriteAsync(screen);
+                    await output.WriteAsync(screen, CancellationToken.None);
                 drawn = $"{window}{screen}";
             }
         }
         finally
         {
-            await output.WriteAsync(Leave);
+            await output.WriteAsync(Leave, CancellationToken.None);
         }
     }
 }

@@ -9,6 +9,9 @@ namespace Cpctl.Cli.Terminal;
 /// </summary>
 internal sealed class TerminalWriter : TextWriter
 {
+    /// <summary>Without the obsolete overloads, such a call would bind to the base class's, and its values would not be escaped.</summary>
+    private const string NoToken = "Pass no token: an interrupted command still reports what it has done.";
+
     public TerminalWriter(TextWriter plain)
     {
         Plain = plain;
@@ -28,6 +31,13 @@ internal sealed class TerminalWriter : TextWriter
 
     public Task WriteLineAsync(TerminalLine text) => WriteLineAsync(text.ToString());
 
+    [Obsolete(NoToken, error: true)]
+    public Task WriteAsync(TerminalLine text, CancellationToken cancellationToken) => WriteAsync(text.ToString(), cancellationToken);
+
+    [Obsolete(NoToken, error: true)]
+    public Task WriteLineAsync(TerminalLine text, CancellationToken cancellationToken) =>
+        WriteLineAsync(text.ToString(), cancellationToken);
+
     public override void Write(char value) => Write(value.ToString());
 
     public override void Write(char[] buffer, int index, int count) => Write(new string(buffer, index, count));
@@ -41,6 +51,12 @@ internal sealed class TerminalWriter : TextWriter
     public override Task WriteAsync(string? value) => Plain.WriteAsync(EscapedText.OfLines(value ?? ""));
 
     public override Task WriteLineAsync(string? value) => Plain.WriteLineAsync(EscapedText.OfLines(value ?? ""));
+
+    public override Task WriteAsync(ReadOnlyMemory<char> buffer, CancellationToken cancellationToken = default) =>
+        Plain.WriteAsync(EscapedText.OfLines(buffer.ToString()), cancellationToken);
+
+    public override Task WriteLineAsync(ReadOnlyMemory<char> buffer, CancellationToken cancellationToken = default) =>
+        Plain.WriteLineAsync(EscapedText.OfLines(buffer.ToString()), cancellationToken);
 
     public override void Flush() => Plain.Flush();
 

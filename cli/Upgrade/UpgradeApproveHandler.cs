@@ -13,7 +13,7 @@ internal static class UpgradeApproveHandler
         var controlPlane = await new RolloutObjectReader(api).ControlPlaneAsync(cancellationToken);
         if (RehearsalHold.HeldVersion(controlPlane) is not { } version)
         {
-            await output.WriteLineAsync("nothing to approve: no upgrade waits for a rehearsal");
+            await output.WriteLineAsync("nothing to approve: no upgrade waits for a rehearsal", CancellationToken.None);
             return (int)ExitCode.Done;
         }
 
@@ -22,7 +22,10 @@ internal static class UpgradeApproveHandler
         if (!dryRun)
             await api.MergePatchAsync(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName, patch, cancellationToken);
         await output.WriteLineAsync(
-            dryRun ? $"would approve the upgrade to {version}" : $"approved the upgrade to {version}; follow it with `cpctl status --watch`"
+            dryRun
+                ? $"would approve the upgrade to {version}"
+                : $"approved the upgrade to {version}; follow it with `cpctl status --watch`",
+            CancellationToken.None
         );
         return (int)ExitCode.Done;
     }

@@ -54,7 +54,7 @@ public sealed class EndpointMoveRequester(IKubernetesClient api, TimeProvider ti
             return $"would {change}; the endpoint is {from} now";
 
         await RetryPipeline.SpecChange.OnConflictAsync(token => WriteAsync(to, kept, isPartial, token), time, cancellationToken);
-        await progress.WriteLineAsync(change);
+        await progress.WriteLineAsync(change, CancellationToken.None);
         await new ClusterStateWaiter(time, progress).UntilAsync(
             $"the move to {to}",
             limit,

@@ -104,10 +104,8 @@ internal static class NodeRemovalPlan
 }
 
 /// <summary>The next step for a control-plane node that is leaving or appears to be gone.</summary>
-internal abstract record NodeRemovalStep
+internal closed record NodeRemovalStep
 {
-    private NodeRemovalStep() { }
-
     /// <summary>The operator does nothing, and the node remains in the cluster.</summary>
     public sealed record KeepNode : NodeRemovalStep;
 

@@ -28,7 +28,7 @@ public sealed class RoleChangeRequester(IKubernetesClient api, TimeProvider time
         if (node.Spec.DesiredRole != role)
         {
             if (await ApiErrorTranslator.ExplainAsync(() => CheckAsync(node, isPromotion, cancellationToken)) is { } warning)
-                await progress.WriteLineAsync($"warning: {warning}");
+                await progress.WriteLineAsync($"warning: {warning}", CancellationToken.None);
             if (!dryRun)
                 await RequestAsync(node, role, cancellationToken);
         }

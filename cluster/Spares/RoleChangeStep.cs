@@ -3,10 +3,8 @@ using Cpctl.Api.Contract.Resources;
 namespace Cpctl.Cluster.Spares;
 
 /// <summary>The next step of promotions, demotions and replacements. Each step's reason is shown to users.</summary>
-internal abstract record RoleChangeStep
+internal closed record RoleChangeStep
 {
-    private RoleChangeStep() { }
-
     public sealed record Nothing : RoleChangeStep;
 
     public sealed record Wait(string Reason) : RoleChangeStep;

@@ -83,10 +83,8 @@ internal static class MaintenancePlanner
 /// <summary>
 /// The next maintenance action on etcd's databases. Every step is safe to repeat, because it is decided from a fresh observation.
 /// </summary>
-public abstract record MaintenanceStep
+public closed record MaintenanceStep
 {
-    private MaintenanceStep() { }
-
     /// <summary>The description for logs, Events and users.</summary>
     public abstract string Text { get; }
 

@@ -130,10 +130,8 @@ internal static class MemberRepairPlanner
 }
 
 /// <summary>The next step of a content repair. Every step is safe to repeat, because it is decided from a fresh comparison.</summary>
-public abstract record MemberRepairStep
+public closed record MemberRepairStep
 {
-    private MemberRepairStep() { }
-
     /// <summary>The description for logs and users.</summary>
     public abstract string Text { get; }
 

@@ -4,10 +4,8 @@ using Cpctl.Etcd.Observation;
 namespace Cpctl.Etcd.Membership;
 
 /// <summary>The next change to etcd's membership. Every step can be repeated: it is decided anew from a fresh observation.</summary>
-internal abstract record MembershipStep
+internal closed record MembershipStep
 {
-    private MembershipStep() { }
-
     /// <summary>Whether the view shows the result of this step.</summary>
     internal bool IsDoneIn(ClusterView view) =>
         this switch

@@ -6,7 +6,7 @@ namespace Cpctl.Etcd.Membership;
 /// The next step in removing every etcd member except this node's, so that stopping this member stops all writes to the cluster. The
 /// removed members can't form a quorum among themselves, because a majority has committed each removal. Pure.
 /// </summary>
-public abstract record ShrinkToSingleMemberStep
+public closed record ShrinkToSingleMemberStep
 {
     /// <param name="own">The id of this node's etcd member, the only one that stays.</param>
     public static ShrinkToSingleMemberStep Next(ClusterView view, ulong own)

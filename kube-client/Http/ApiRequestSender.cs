@@ -3,7 +3,6 @@ using System.Net.Http.Headers;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
-using System.Text.Json.Serialization.Metadata;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.KubeClient.Resilience;
 
@@ -35,7 +34,7 @@ internal sealed class ApiRequestSender(ApiConnection connection, TimeSpan limit,
                 var sent = OkAsync(endpoint => Request(method, endpoint, target, body, contentType, Accepted<TResult>()), token);
 
                 // Prepare the serializer while the request is in flight, because preparing it takes as long as the first TLS handshake.
-                var json = (JsonTypeInfo<TResult>)serializers.Options.GetTypeInfo(typeof(TResult));
+                var json = serializers.Options.GetTypeInfo<TResult>();
                 using var response = await sent;
 
                 if (typeof(TResult) == typeof(JsonObject))

@@ -129,7 +129,7 @@ internal static class NodeChangePlanner
 
 /// <param name="Node">The node as observed when the change was decided.</param>
 /// <param name="Text">Describes the change for the log.</param>
-internal abstract record NodeChange(ControlPlaneNode Node, string Text)
+internal closed record NodeChange(ControlPlaneNode Node, string Text)
 {
     public JsonObject Patch(Guid clusterId) =>
         this switch

@@ -83,7 +83,7 @@ internal static class MachineStepPlanner
 }
 
 /// <summary>The machine service's next step. Every step can be repeated.</summary>
-internal abstract record MachineStep
+internal closed record MachineStep
 {
     internal sealed record Wait : MachineStep;
 

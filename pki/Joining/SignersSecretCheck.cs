@@ -6,10 +6,8 @@ namespace Cpctl.Pki.Joining;
 /// <summary>
 /// The result of verifying the Secret with the cluster's CAs and keys (the signers) against the copy on a node's disk. Pure.
 /// </summary>
-internal abstract record SignersSecretCheck
+internal closed record SignersSecretCheck
 {
-    private SignersSecretCheck() { }
-
     /// <summary>
     /// The Secret is authentic: a CA that this node trusts signed it, and its keys are not older than the keys on this node's disk.
     /// </summary>

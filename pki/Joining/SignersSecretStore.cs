@@ -245,7 +245,6 @@ public sealed class SignersSecretStore(IKubernetesClient client)
             SignersSecretCheck.VerifiedSecret genuine => genuine.Boxes,
             SignersSecretCheck.UnsignedSecret unsigned => unsigned.Boxes,
             SignersSecretCheck.UntrustedSecret foreign => throw Foreign(foreign.Why),
-            _ => throw new InvalidOperationException("unknown verdict"),
         };
 
     private static CpctlException Foreign(string why) =>

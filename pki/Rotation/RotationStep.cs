@@ -4,10 +4,8 @@ namespace Cpctl.Pki.Rotation;
 /// What a key rotation does next, such as activating the new key or dropping the old key. Each step changes the published keys at most
 /// once.
 /// </summary>
-internal abstract record RotationStep
+internal closed record RotationStep
 {
-    private RotationStep() { }
-
     /// <summary>No rotation is under way.</summary>
     internal sealed record NoRotationInProgress : RotationStep;
 

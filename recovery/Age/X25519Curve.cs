@@ -3,7 +3,7 @@ using Org.BouncyCastle.Math.EC.Rfc7748;
 
 namespace Cpctl.Recovery.Age;
 
-/// <summary>The X25519 key exchange that age encryption uses. .NET lacks it, so this wraps BouncyCastle's managed code.</summary>
+/// <summary>The X25519 key exchange that age encryption uses. Unlike .NET's, BouncyCastle's needs no support from the system.</summary>
 internal static class X25519Curve
 {
     /// <summary>Size of scalars and points, in bytes.</summary>

@@ -72,7 +72,7 @@ public sealed class BackupApiServer(BackupOpenDependencies access, BackupTrustPo
         if (trust.Objection(bundle.Origin, cluster.Id, signers) is { } objection)
             throw objection;
         if (bundle.Moment is { } pointInTime)
-            await progress.WriteLineAsync(pointInTime.Derivation);
+            await progress.WriteLineAsync(pointInTime.Derivation, CancellationToken.None);
         var foreign = cluster.Id == signers.ClusterId ? null : $"{cluster.Endpoint} (id {cluster.Id})";
         using var cri = new CriClient(_services.Paths.RuntimeSocket, _services.Time);
         return await new Drill(_services.Paths, (node.Name, node.Ip), cri, _services.Time, NullLogger.Instance, use).ServeAsync(

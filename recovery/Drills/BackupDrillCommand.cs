@@ -38,7 +38,7 @@ public sealed class BackupDrillCommand(BackupOpenDependencies access, TextWriter
             : await BackupFileOpener.OpenAsync(local.Path, source.Identities, cancellationToken, source.Location);
         var (backup, database) = (source.Location, bundle.Report.Snapshot!.Database);
         var content = bundle.Moment?.Derivation ?? $"revision {database.Revision}, {database.Keys} keys, hash {database.HashText ?? "-"}";
-        await results.WriteLineAsync(TerminalLine.Of($"{backup} is good: {content}"));
+        await results.WriteLineAsync(TerminalLine.Of($"{backup} is good: {content}"), CancellationToken.None);
         using var cri = new CriClient(
             (kubeadm is null ? _services.Paths : _services.Paths.WithRuntime(kubeadm.RuntimeSocket)).RuntimeSocket,
             _services.Time
@@ -104,12 +104,16 @@ public sealed class BackupDrillCommand(BackupOpenDependencies access, TextWriter
             await progress.WriteLineAsync(
                 name is null
                     ? "the cluster has no EtcdBackup for this bundle: the result is not recorded"
-                    : TerminalLine.Of($"noted in EtcdBackup {name}")
+                    : TerminalLine.Of($"noted in EtcdBackup {name}"),
+                CancellationToken.None
             );
         }
         catch (CpctlException e)
         {
-            await progress.WriteLineAsync(TerminalLine.Of($"the result could not be recorded in the cluster: {e.Why}"));
+            await progress.WriteLineAsync(
+                TerminalLine.Of($"the result could not be recorded in the cluster: {e.Why}"),
+                CancellationToken.None
+            );
         }
     }
 }

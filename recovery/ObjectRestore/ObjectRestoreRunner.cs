@@ -67,19 +67,19 @@ public sealed class ObjectRestoreRunner(
         IReadOnlyList<string> differences = [];
         if (arguments.DryRun || !steps.Any(step => step.Writes))
         {
-            await results.WriteAsync($"{plan}Nothing was changed.\n");
+            await results.WriteAsync($"{plan}Nothing was changed.\n", CancellationToken.None);
         }
         else
         {
             if (arguments.Yes)
-                await results.WriteAsync(plan);
+                await results.WriteAsync(plan, CancellationToken.None);
             else
                 dialog.Confirm(plan);
             var done = await ApiErrorTranslator.ExplainAsync(() => writer.RunAsync(steps, cancellationToken));
             var outcome = await ApiErrorTranslator.ExplainAsync(() =>
                 new RestoreVerifier(client, time).VerifyAsync(steps, done, arguments.KeepStatus, cancellationToken)
             );
-            await results.WriteAsync(outcome.Text);
+            await results.WriteAsync(outcome.Text, CancellationToken.None);
             (steps, differences) = (done, outcome.Differences);
         }
 

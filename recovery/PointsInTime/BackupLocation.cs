@@ -78,11 +78,14 @@ public sealed record BackupLocation(string Location, IReadOnlyList<string> Nodes
             );
         }
 
-        await progress.WriteLineAsync($"using the cluster's backups: {own}");
+        await progress.WriteLineAsync($"using the cluster's backups: {own}", CancellationToken.None);
         foreach (var span in found.Elsewhere.Where(_ => !HostMountDetector.IsShare(own)))
         {
             var range = $"the changes from {Rfc3339.Seconds(span.From)} to {Rfc3339.Seconds(span.Until)}";
-            await progress.WriteLineAsync($"note: {range} are on {span.Node}: to read them, name that directory with --node {span.Node}");
+            await progress.WriteLineAsync(
+                $"note: {range} are on {span.Node}: to read them, name that directory with --node {span.Node}",
+                CancellationToken.None
+            );
         }
 
         return own;

@@ -8,10 +8,8 @@ namespace Cpctl.StaticPods.RevisionStorage;
 /// The result of verifying a revision with a node's CA keys. Nodes apply revisions as root, and anyone who may write Secrets in
 /// cpctl-system could forge one. So it must be signed by a cluster CA key, which only control-plane nodes have on disk. Pure.
 /// </summary>
-internal abstract record RevisionSignatureResult
+internal closed record RevisionSignatureResult
 {
-    private RevisionSignatureResult() { }
-
     /// <summary>The revision's signature proves that an operator of this cluster created it.</summary>
     /// <param name="IsSignedByAll">
     /// Whether every currently trusted CA has signed it. If not, it must be re-signed before its signing CA is retired.

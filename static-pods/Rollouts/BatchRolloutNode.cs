@@ -41,7 +41,7 @@ public sealed record BatchRolloutNode(
 }
 
 /// <summary>The next step of a rollout to many nodes. The reason is shown to users.</summary>
-public abstract record BatchRolloutStep(string Reason)
+public closed record BatchRolloutStep(string Reason)
 {
     /// <summary>
     /// The nodes that this step concerns. For a stop, that is the failed node; for a wait, the nodes being waited for; for an assignment,

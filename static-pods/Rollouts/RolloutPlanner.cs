@@ -196,7 +196,7 @@ internal static class RolloutPlanner
 }
 
 /// <summary>What a rollout does next; the reason is shown to users.</summary>
-public abstract record RolloutStep(string Reason)
+public closed record RolloutStep(string Reason)
 {
     /// <summary>The request for permission to disrupt a node that this rollout step needs; null if the step disrupts no node.</summary>
     public DisruptionRequest? Claim { get; init; }

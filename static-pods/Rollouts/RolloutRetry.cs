@@ -54,7 +54,7 @@ public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextW
         var hasWorker = Array.Exists(failed, node => node.Spec.Role == NodeRoles.Worker);
         var hasOthers = await RetryByAnnotationAsync(hasWorker, dryRun, cancellationToken);
         if (failed.Length == 0 && !hasOthers)
-            await progress.WriteLineAsync("nothing to retry: no node failed to apply its target revision");
+            await progress.WriteLineAsync("nothing to retry: no node failed to apply its target revision", CancellationToken.None);
 
         foreach (var node in failed)
         {
@@ -64,8 +64,9 @@ public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextW
                 : await RetryPipeline.SpecChange.OnConflictAsync(token => RetryAsync(name, token), time, cancellationToken);
             await progress.WriteLineAsync(
                 revision is null ? TerminalLine.Of($"{name} no longer needs a retry")
-                : dryRun ? TerminalLine.Of($"would have {name} try revision {revision} once more")
-                : TerminalLine.Of($"{name} tries revision {revision} once more")
+                    : dryRun ? TerminalLine.Of($"would have {name} try revision {revision} once more")
+                    : TerminalLine.Of($"{name} tries revision {revision} once more"),
+                CancellationToken.None
             );
         }
 
@@ -121,7 +122,8 @@ public sealed class RolloutRetry(IKubernetesClient api, TimeProvider time, TextW
             await progress.WriteLineAsync(
                 dryRun
                     ? TerminalLine.Of($"would have {name} try its change once more")
-                    : TerminalLine.Of($"{name} tries its change once more")
+                    : TerminalLine.Of($"{name} tries its change once more"),
+                CancellationToken.None
             );
         }
 

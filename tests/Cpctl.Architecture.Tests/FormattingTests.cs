@@ -63,13 +63,7 @@ public sealed partial class FormattingTests
             RedirectStandardError = true,
             UseShellExecute = false,
         };
-        using var process = Process.Start(start)!;
-        var cancellationToken = TestContext.Current.CancellationToken;
-        var texts = await Task.WhenAll(
-            process.StandardOutput.ReadToEndAsync(cancellationToken),
-            process.StandardError.ReadToEndAsync(cancellationToken)
-        );
-        await process.WaitForExitAsync(cancellationToken);
-        return (process.ExitCode, string.Concat(texts));
+        var run = await Process.RunAndCaptureTextAsync(start, Cancellation);
+        return (run.ExitStatus.ExitCode, run.StandardOutput + run.StandardError);
     }
 }

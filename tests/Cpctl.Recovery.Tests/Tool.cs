@@ -13,12 +13,8 @@ internal static class Tool
             RedirectStandardError = true,
             UseShellExecute = false,
         };
-        using var process = Process.Start(start)!;
-        var output = process.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
-        var error = process.StandardError.ReadToEndAsync(TestContext.Current.CancellationToken);
-        await process.WaitForExitAsync(TestContext.Current.CancellationToken);
-        var text = await output;
-        Assert.True(process.ExitCode == 0, $"{program} {string.Join(' ', arguments)}: {await error}");
-        return text;
+        var run = await Process.RunAndCaptureTextAsync(start, Cancellation);
+        Assert.True(run.ExitStatus.ExitCode == 0, $"{program} {string.Join(' ', arguments)}: {run.StandardError}");
+        return run.StandardOutput;
     }
 }

@@ -90,19 +90,16 @@ public sealed class SimulationTests
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
-        using var process = Process.Start(start)!;
 
         // A blocking wait in the simulated code would hang the program for ever.
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
         limit.CancelAfter(TimeSpan.FromMinutes(60));
-        await using var stop = limit.Token.Register(() => process.Kill());
-        var texts = await Task.WhenAll(
-            process.StandardOutput.ReadToEndAsync(limit.Token),
-            process.StandardError.ReadToEndAsync(limit.Token)
-        );
-        await process.WaitForExitAsync(limit.Token);
+        var run = await Process.RunAndCaptureTextAsync(start, limit.Token);
 
-        Assert.True(process.ExitCode == 0, $"tools/dev simulate {string.Join(' ', arguments)}\n{string.Concat(texts)}");
-        return texts[0];
+        Assert.True(
+            run.ExitStatus.ExitCode == 0,
+            $"tools/dev simulate {string.Join(' ', arguments)}\n{run.StandardOutput}{run.StandardError}"
+        );
+        return run.StandardOutput;
     }
 }

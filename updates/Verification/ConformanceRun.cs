@@ -111,7 +111,7 @@ public sealed class ConformanceRun(IKubernetesClient api, TimeProvider time, Tex
             )
         )
         {
-            await progress.WriteLineAsync("an earlier command has started the suite: waiting for that run");
+            await progress.WriteLineAsync("an earlier command has started the suite: waiting for that run", CancellationToken.None);
         }
     }
 

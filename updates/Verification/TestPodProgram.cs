@@ -98,7 +98,7 @@ public static class TestPodProgram
         using (listener)
         {
             listener.Start();
-            await log.WriteLineAsync(ReadyLine(run));
+            await log.WriteLineAsync(ReadyLine(run), CancellationToken.None);
             await log.FlushAsync(cancellationToken);
             while (true)
             {

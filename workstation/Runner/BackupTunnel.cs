@@ -67,7 +67,7 @@ public sealed class BackupTunnel(
             listener.Start();
             var kubeconfig = Path.Combine(folder.FullName, "kubeconfig");
             LocalFiles.Write(kubeconfig, ReadOnlyApiUser.KubeconfigOf(new Uri($"https://{listener.LocalEndpoint}"), authority, token));
-            await streams.Out.WriteLineAsync($"export KUBECONFIG={kubeconfig}");
+            await streams.Out.WriteLineAsync($"export KUBECONFIG={kubeconfig}", CancellationToken.None);
             while (true)
                 _ = ForwardAsync(await listener.AcceptSocketAsync(cancellationToken), run, port, cancellationToken);
         }
@@ -93,7 +93,7 @@ public sealed class BackupTunnel(
         }
         catch (CpctlException e)
         {
-            await streams.Error.WriteLineAsync($"note: a connection to the backup has failed: {e.Message}");
+            await streams.Error.WriteLineAsync($"note: a connection to the backup has failed: {e.Message}", CancellationToken.None);
         }
         catch (Exception e) when (e is IOException or OperationCanceledException)
         {

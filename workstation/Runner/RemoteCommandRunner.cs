@@ -55,7 +55,10 @@ public sealed class RemoteCommandRunner(
         }
         catch (OperationCanceledException) when (client is { IsStarted: true, HasEnded: false })
         {
-            await streams.Error.WriteLineAsync($"warning: the command has not confirmed its end, and may still run on {_node}");
+            await streams.Error.WriteLineAsync(
+                $"warning: the command has not confirmed its end, and may still run on {_node}",
+                CancellationToken.None
+            );
             throw;
         }
         finally

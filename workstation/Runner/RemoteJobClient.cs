@@ -82,7 +82,7 @@ internal sealed class RemoteJobClient(RemoteCommand command, TransferredFiles fi
     {
         var keys = await FileKeysAsync(job, cancellationToken);
         if (files.Inputs.Count > 0)
-            await streams.Error.WriteLineAsync($"sending {NameList.Of(files.Inputs.Select(file => file.Path))}");
+            await streams.Error.WriteLineAsync($"sending {NameList.Of(files.Inputs.Select(file => file.Path))}", CancellationToken.None);
         foreach (var (name, path) in files.Inputs)
             await job.SendFileAsync(name, path, cancellationToken);
         await job.WriteAllAsync(RemoteJobFrame.Split(FrameKind.Input, Encoding.UTF8.GetBytes(keys ?? "")), cancellationToken);
@@ -148,7 +148,7 @@ internal sealed class RemoteJobClient(RemoteCommand command, TransferredFiles fi
                 var (decoder, writer) = frame.Kind == FrameKind.Output ? (_output, streams.Out) : (_error, streams.Error);
                 var letters = new char[Encoding.UTF8.GetMaxCharCount(frame.Payload.Length)];
                 var text = new string(letters, 0, decoder.GetChars(frame.Payload, 0, frame.Payload.Length, letters, 0));
-                await writer.WriteAsync(files.Localize(text, _directory));
+                await writer.WriteAsync(files.Localize(text, _directory), CancellationToken.None);
                 _received++;
                 break;
             case FrameKind.Question when streams.IsTerminal:
@@ -169,7 +169,12 @@ internal sealed class RemoteJobClient(RemoteCommand command, TransferredFiles fi
                 break;
             case FrameKind.Exit:
                 if (_kubeconfig.Count > 0)
-                    await streams.Out.WriteAsync(TransferredFiles.Rebuilt(Encoding.UTF8.GetString(_kubeconfig.ToArray())));
+                {
+                    await streams.Out.WriteAsync(
+                        TransferredFiles.Rebuilt(Encoding.UTF8.GetString(_kubeconfig.ToArray())),
+                        CancellationToken.None
+                    );
+                }
                 files.KeepResult();
                 ExitCode = frame.Number;
                 break;

@@ -63,7 +63,7 @@ public sealed class SshCpctlRunner(SshTarget target, SshOptions options, TimePro
             file = Path.GetFullPath(file ?? $"cpctl-{Path.GetFileName(name).Replace("cpctl-", "", StringComparison.Ordinal)}");
             LocalFiles.RequireAbsent(file);
             File.Move(partial, file);
-            await output.WriteLineAsync(file);
+            await output.WriteLineAsync(file, CancellationToken.None);
             return code;
         }
         finally

@@ -4,9 +4,8 @@ using System.Text.Json.Serialization;
 namespace Cpctl.Api.Contract.Resources;
 
 /// <summary>
-/// The source-generated JSON serializers of all API records. The records use setters instead of <c>init</c>: generated code sets absent
-/// <c>init</c> properties to null, which would overwrite their defaults. Still treat cached objects as read-only, and copy them with a
-/// <c>with</c> expression.
+/// The source-generated JSON serializers of all API records. Although the records have setters, treat cached objects as read-only, and
+/// copy them with a <c>with</c> expression.
 /// </summary>
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

@@ -19,7 +19,7 @@ public sealed record ResourceType<T>(string Group, string Version, string Kind, 
     public JsonSerializerContext Serializers { get; init; } = ApiJson.Default;
 
     /// <summary>The JSON serializer for a single object of this kind.</summary>
-    public JsonTypeInfo<T> Json => (JsonTypeInfo<T>)Serializers.Options.GetTypeInfo(typeof(T));
+    public JsonTypeInfo<T> Json => Serializers.Options.GetTypeInfo<T>();
 
     public string ApiVersion => Group.Length == 0 ? Version : $"{Group}/{Version}";
 

@@ -111,7 +111,7 @@ internal static class FixPlan
 /// <summary>One change that <c>cpctl preflight --fix</c> makes.</summary>
 /// <param name="Check">The check whose finding it corrects.</param>
 /// <param name="Text">What it does, as in "turn swap off".</param>
-internal abstract record FixStep(string Check, string Text)
+internal closed record FixStep(string Check, string Text)
 {
     /// <summary>Runs a program and waits for it to exit.</summary>
     public sealed record Run(string Check, string Text, string Program, params string[] Arguments) : FixStep(Check, Text);

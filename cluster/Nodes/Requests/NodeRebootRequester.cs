@@ -31,7 +31,7 @@ public sealed class NodeRebootRequester(IKubernetesClient api, TimeProvider time
         var nodes = await FindAsync(names, cancellationToken);
         var cluster = await ApiErrorTranslator.ExplainAsync(() => new RolloutObjectReader(api).ControlPlaneAsync(cancellationToken));
         foreach (var warning in nodes.Select(node => NodeCommandValidator.ToReboot(node, cluster)).OfType<string>().ToArray())
-            await progress.WriteLineAsync($"warning: {warning}");
+            await progress.WriteLineAsync($"warning: {warning}", CancellationToken.None);
         if (dryRun)
             return $"{Names(nodes)} would be {(skipDrain ? "" : "drained and ")}rebooted";
 

@@ -144,7 +144,10 @@ public sealed class NodeRemovalRequester(IKubernetesClient api, TimeProvider tim
         }
         catch (CpctlException e)
         {
-            await progress.WriteLineAsync(TerminalLine.Of($"warning: {name} is removed although its drain has not finished: {e.Why}"));
+            await progress.WriteLineAsync(
+                TerminalLine.Of($"warning: {name} is removed although its drain has not finished: {e.Why}"),
+                CancellationToken.None
+            );
         }
     }
 

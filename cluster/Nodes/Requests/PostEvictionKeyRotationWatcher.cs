@@ -39,7 +39,7 @@ internal sealed class PostEvictionKeyRotationWatcher(IKubernetesClient api, Time
         {
             var (text, code) = await CheckAsync(name, cancellationToken);
             if (text != said)
-                await (code is null ? reportProgress : output).WriteLineAsync(said = text);
+                await (code is null ? reportProgress : output).WriteLineAsync(said = text, CancellationToken.None);
             if (code is { } done)
                 return done;
             await Task.Delay(PollInterval, time, cancellationToken);

@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.WebSockets;
 using System.Text;
 using System.Text.Json;
-using System.Text.Json.Serialization.Metadata;
 using Cpctl.Api.Contract;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
@@ -245,7 +244,7 @@ internal sealed class ApiReaders : IDisposable
             FuzzedReader.Texts($$"""{"metadata":{"resourceVersion":"5","continue":"x"},"items":{{items}}}"""),
             input =>
             {
-                var json = (JsonTypeInfo<ResourceList<T>>)type.Serializers.Options.GetTypeInfo(typeof(ResourceList<T>));
+                var json = type.Serializers.Options.GetTypeInfo<ResourceList<T>>();
                 _ = NullItems.Reject(JsonSerializer.Deserialize(input, json), json);
             },
             typeof(JsonException)

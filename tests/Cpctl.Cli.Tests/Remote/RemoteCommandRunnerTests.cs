@@ -19,8 +19,6 @@ public sealed class RemoteCommandRunnerTests : IAsyncDisposable
 
     public RemoteCommandRunnerTests() => _way = new(_node);
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     private static RemoteCommand Continuing => new(["eject"]) { Continues = true };
 
     private static RemoteJobFrame Start =>
@@ -70,15 +68,15 @@ public sealed class RemoteCommandRunnerTests : IAsyncDisposable
         var streams = new CommandStdStreams(TextReader.Null, TextWriter.Null, TextWriter.Null, false, () => Stream.Null, () => Stream.Null);
         var run = new RemoteCommandRunner(Continuing, [_way], streams, TimeProvider.System);
 
-        Assert.Equal(ExitCode.BadInput, (await Assert.ThrowsAsync<CpctlException>(() => run.RunAsync(Cancel))).Code);
+        Assert.Equal(ExitCode.BadInput, (await Assert.ThrowsAsync<CpctlException>(() => run.RunAsync(Cancellation))).Code);
     }
 
     [Fact]
     public async Task Run_TheApiGoesAway_FollowsTheCommandOverSsh()
     {
         _node.Command = WaitAsync;
-        var running = RunAsync(Continuing, [_way, new InProcessNode.Transport(_node)], Cancel);
-        await _started.Task.WaitAsync(Cancel);
+        var running = RunAsync(Continuing, [_way, new InProcessNode.Transport(_node)], Cancellation);
+        await _started.Task.WaitAsync(Cancellation);
 
         _way.Failure = InProcessNode.Transport.Down;
         _way.Cut();
@@ -93,7 +91,7 @@ public sealed class RemoteCommandRunnerTests : IAsyncDisposable
     {
         _way.Failure = InProcessNode.Transport.Down;
 
-        var run = await RunAsync(Continuing, [_way, new InProcessNode.Transport(_node, "over ssh")], Cancel);
+        var run = await RunAsync(Continuing, [_way, new InProcessNode.Transport(_node, "over ssh")], Cancellation);
 
         Assert.Equal(
             "note: the way is down: the test says so; the command goes over ssh\nnode: cp1 (over ssh)\n"
@@ -124,7 +122,7 @@ public sealed class RemoteCommandRunnerTests : IAsyncDisposable
     {
         _node.Command = WaitAsync;
         var first = RunAsync(Continuing);
-        await _started.Task.WaitAsync(Cancel);
+        await _started.Task.WaitAsync(Cancellation);
         _way.Failure = new NotSupportedException("the workstation has died");
         _way.Cut();
         await Assert.ThrowsAsync<NotSupportedException>(() => first);
@@ -142,7 +140,7 @@ public sealed class RemoteCommandRunnerTests : IAsyncDisposable
     {
         _node.Command = WaitAsync;
         var running = RunAsync(Continuing);
-        await _started.Task.WaitAsync(Cancel);
+        await _started.Task.WaitAsync(Cancellation);
 
         File.Delete(Assert.Single(_node.Files));
         _way.Cut();
@@ -157,7 +155,7 @@ public sealed class RemoteCommandRunnerTests : IAsyncDisposable
         using var user = new CancellationTokenSource();
         _node.Command = WaitAsync;
         var running = RunAsync(Continuing, [_way], user.Token);
-        await _started.Task.WaitAsync(Cancel);
+        await _started.Task.WaitAsync(Cancellation);
 
         _way.Cut();
         await user.CancelAsync();
@@ -172,13 +170,13 @@ public sealed class RemoteCommandRunnerTests : IAsyncDisposable
         var time = new FakeTimeProvider();
         _node.JobTime = time;
         _node.Command = WaitAsync;
-        var job = await _node.AttachAsync(Cancel);
-        await job.WriteAsync(Start, Cancel);
-        await _started.Task.WaitAsync(Cancel);
+        var job = await _node.AttachAsync(Cancellation);
+        await job.WriteAsync(Start, Cancellation);
+        await _started.Task.WaitAsync(Cancellation);
 
         for (var ended = _node.JobsEndAsync(); !ended.IsCompleted; await Task.Yield())
         {
-            Cancel.ThrowIfCancellationRequested();
+            Cancellation.ThrowIfCancellationRequested();
             time.Advance(JobDisconnectPolicy.HeartbeatInterval);
         }
 
@@ -189,16 +187,16 @@ public sealed class RemoteCommandRunnerTests : IAsyncDisposable
     public async Task Job_TwoWorkstationsPrepareIt_TheEarlierOneCanNotEndTheOthersCommand()
     {
         _node.Command = WaitAsync;
-        var (earlier, later) = (await _node.AttachAsync(Cancel), await _node.AttachAsync(Cancel));
-        await later.WriteAsync(Start, Cancel);
-        await _started.Task.WaitAsync(Cancel);
+        var (earlier, later) = (await _node.AttachAsync(Cancellation), await _node.AttachAsync(Cancellation));
+        await later.WriteAsync(Start, Cancellation);
+        await _started.Task.WaitAsync(Cancellation);
 
-        await earlier.WriteAsync(RemoteJobFrame.Of(FrameKind.Done), Cancel);
-        await Assert.ThrowsAsync<ChannelClosedException>(() => earlier.ReadAsync(Cancel));
+        await earlier.WriteAsync(RemoteJobFrame.Of(FrameKind.Done), Cancellation);
+        await Assert.ThrowsAsync<ChannelClosedException>(() => earlier.ReadAsync(Cancellation));
         _released.SetResult();
 
-        Assert.Equal("before\n", (await later.ReadAsync(Cancel)).Text);
-        Assert.Equal("after\n", (await later.ReadAsync(Cancel)).Text);
+        Assert.Equal("before\n", (await later.ReadAsync(Cancellation)).Text);
+        Assert.Equal("after\n", (await later.ReadAsync(Cancellation)).Text);
     }
 
     [Theory]
@@ -216,16 +214,16 @@ public sealed class RemoteCommandRunnerTests : IAsyncDisposable
     /// <summary>A command that waits until the test releases it, or until it is interrupted.</summary>
     private async Task<int> WaitAsync(RemoteJobRequest request, CommandStdStreams streams, CancellationToken cancellationToken)
     {
-        await streams.Out.WriteLineAsync("before");
+        await streams.Out.WriteLineAsync("before", CancellationToken.None);
         _started.SetResult();
         await Task.WhenAny(_released.Task, Task.Delay(Timeout.Infinite, cancellationToken));
         if (cancellationToken.IsCancellationRequested)
             return 130;
-        await streams.Out.WriteLineAsync("after");
+        await streams.Out.WriteLineAsync("after", CancellationToken.None);
         return 0;
     }
 
-    private Task<CommandRun> RunAsync(RemoteCommand command) => RunAsync(command, [_way], Cancel);
+    private Task<CommandRun> RunAsync(RemoteCommand command) => RunAsync(command, [_way], Cancellation);
 
     private Task<CommandRun> RunAsync(RemoteCommand command, INodeTransport[] ways, CancellationToken interruption) =>
         CommandRun.CaptureAsync(

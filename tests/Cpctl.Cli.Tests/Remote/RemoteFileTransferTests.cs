@@ -24,8 +24,6 @@ public sealed class RemoteFileTransferTests : IAsyncDisposable
 
     public RemoteFileTransferTests() => _way = new(_node);
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     public async ValueTask DisposeAsync()
     {
         await _node.DisposeAsync();
@@ -36,14 +34,17 @@ public sealed class RemoteFileTransferTests : IAsyncDisposable
     public async Task Run_FilesOutputAndExitCode_ArriveUnderTheUsersNames_AndNothingStays()
     {
         var (input, result, content) = (Local("input"), Local("result"), RandomNumberGenerator.GetBytes(300_000));
-        await File.WriteAllBytesAsync(input, content, Cancel);
+        await File.WriteAllBytesAsync(input, content, Cancellation);
         _node.Command = async (request, streams, _) =>
         {
             var (from, to) = (request.Arguments[1], request.Arguments[2]);
             File.Copy(from, to);
             string[] folders = [.. Directory.GetDirectories(_node.Paths.At("var/lib")), _node.Paths.At(RemoteJobPaths.Sockets)];
-            await streams.Error.WriteLineAsync($"read {from} on the node: {from.StartsWith(folders[0], StringComparison.Ordinal)}");
-            await streams.Out.WriteLineAsync(to);
+            await streams.Error.WriteLineAsync(
+                $"read {from} on the node: {from.StartsWith(folders[0], StringComparison.Ordinal)}",
+                CancellationToken.None
+            );
+            await streams.Out.WriteLineAsync(to, CancellationToken.None);
             return Array.TrueForAll(folders, folder => File.GetUnixFileMode(folder) == FileModes.SecretDirectory) ? 3 : 1;
         };
 
@@ -58,7 +59,7 @@ public sealed class RemoteFileTransferTests : IAsyncDisposable
 
         var progress = $"node: cp1 (in this process)\nsending {input}\nread {input} on the node: True\n";
         Assert.Equal(new CommandRun(3, $"{result}\n", progress), run);
-        Assert.Equal(content, await File.ReadAllBytesAsync(result, Cancel));
+        Assert.Equal(content, await File.ReadAllBytesAsync(result, Cancellation));
         Assert.Equal(FileModes.Secret, File.GetUnixFileMode(result));
         await _node.JobsEndAsync();
         Assert.Empty(_node.Files);
@@ -78,7 +79,7 @@ public sealed class RemoteFileTransferTests : IAsyncDisposable
         );
         _node.Command = async (request, streams, token) =>
         {
-            await streams.Out.WriteAsync(await File.ReadAllTextAsync(request.Arguments[1], token));
+            await streams.Out.WriteAsync(await File.ReadAllTextAsync(request.Arguments[1], token), token);
             return 0;
         };
 
@@ -94,7 +95,7 @@ public sealed class RemoteFileTransferTests : IAsyncDisposable
     public async Task Run_TheFilesWouldFillTheNodesDisk_StartsNothing()
     {
         _node.Host.Free = 100 << 20;
-        await File.WriteAllBytesAsync(Local("large"), new byte[300_000], Cancel);
+        await File.WriteAllBytesAsync(Local("large"), new byte[300_000], Cancellation);
 
         var run = await RunAsync(new(["load", Local("large")]) { Inputs = [1] });
 
@@ -133,7 +134,7 @@ public sealed class RemoteFileTransferTests : IAsyncDisposable
     {
         _node.Command = async (_, job, _) =>
         {
-            await job.Out.WriteAsync("\u001b[2J");
+            await job.Out.WriteAsync("\u001b[2J", CancellationToken.None);
             return 0;
         };
         await using var shown = new StringWriter();
@@ -144,7 +145,9 @@ public sealed class RemoteFileTransferTests : IAsyncDisposable
             OutIsTerminal = isTerminal,
         };
 
-        await new RemoteCommandRunner(new(["-"]) { HasResult = true, Result = 0 }, [_way], streams, TimeProvider.System).RunAsync(Cancel);
+        await new RemoteCommandRunner(new(["-"]) { HasResult = true, Result = 0 }, [_way], streams, TimeProvider.System).RunAsync(
+            Cancellation
+        );
 
         Assert.Equal((text, bytes), (shown.ToString(), raw.ToArray().Length));
     }
@@ -161,7 +164,7 @@ public sealed class RemoteFileTransferTests : IAsyncDisposable
         _node.Command = async (request, job, token) =>
         {
             var text = sent.ToJsonString();
-            await (isFile ? File.WriteAllTextAsync(request.Arguments[0], text, token) : job.Out.WriteAsync(text));
+            await (isFile ? File.WriteAllTextAsync(request.Arguments[0], text, token) : job.Out.WriteAsync(text, token));
             return 0;
         };
 
@@ -174,7 +177,7 @@ public sealed class RemoteFileTransferTests : IAsyncDisposable
             }
         );
 
-        var arrived = Yaml.Read(isFile ? await File.ReadAllTextAsync(Local("conf"), Cancel) : run.Output)!;
+        var arrived = Yaml.Read(isFile ? await File.ReadAllTextAsync(Local("conf"), Cancellation) : run.Output)!;
         var fields = arrived["users"]![0]!["user"]!.AsObject().Select(field => field.Key);
         Assert.Equal(["client-certificate-data", "client-key-data"], fields.Order(StringComparer.Ordinal));
     }
@@ -198,7 +201,7 @@ public sealed class RemoteFileTransferTests : IAsyncDisposable
         using var release = new ReleaseFixture("c658cfcd");
         var (key, bundle, seen) = (Local("recovery.key"), Local("today.tar.age"), new List<string>());
         var recipient = (await CommandRun.OfAsync(_workstation, "backup", "keygen", "-o", key)).Output.Trim();
-        Assert.Equal(0, (await ProgramRunResult.RunAsync("age", ["-r", recipient, "-o", bundle, release.Bundle], Cancel)).ExitCode);
+        Assert.Equal(0, (await ProgramRunResult.RunAsync("age", ["-r", recipient, "-o", bundle, release.Bundle], Cancellation)).ExitCode);
         var services = new CliServices(TestConsole.Silent, TimeProvider.System, _node.Host, _node.Paths);
         _node.Command = (request, streams, token) =>
         {
@@ -210,7 +213,7 @@ public sealed class RemoteFileTransferTests : IAsyncDisposable
         var command = await new CommandForwarder(services, parsed, CommandPlacementTable.All["backup inspect"], []).CommandAsync(
             "cp1",
             null,
-            Cancel
+            Cancellation
         );
 
         // A file that is not sent counts as the node's, which is then asked for its start.
@@ -230,7 +233,7 @@ public sealed class RemoteFileTransferTests : IAsyncDisposable
             (output, error) =>
             {
                 var streams = new CommandStdStreams(TextReader.Null, output, error, true, () => Stream.Null, () => Stream.Null);
-                return new RemoteCommandRunner(command, [_way], streams, TimeProvider.System).RunAsync(Cancel);
+                return new RemoteCommandRunner(command, [_way], streams, TimeProvider.System).RunAsync(Cancellation);
             }
         );
 }

@@ -41,7 +41,7 @@ public sealed class TerminalWriterTests : IDisposable
         writer.Write(new System.Text.StringBuilder("\u001b"));
         await writer.WriteAsync('\u001b');
         await writer.WriteAsync("\u001b".AsMemory(), TestContext.Current.CancellationToken);
-        await writer.WriteLineAsync("\u001b");
+        await writer.WriteLineAsync("\u001b", Cancellation);
 
         Assert.DoesNotContain('\u001b', _plain.ToString());
         Assert.Equal(8, _plain.ToString().Split("\\u001b").Length - 1);

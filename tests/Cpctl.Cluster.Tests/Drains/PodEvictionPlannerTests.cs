@@ -19,7 +19,7 @@ public sealed class PodEvictionPlannerTests
     {
         var drain = new NodeDrain { Pods = listed is null ? null : [listed] };
 
-        Assert.Equal(leaves, PodEvictionPlanner.Remaining(drain, [TestPods.Pod("a", owner, phase)]).Any());
+        Assert.Equal(leaves, PodEvictionPlanner.Remaining(drain, [TestPods.Pod("a", owner, phase)]).Count > 0);
     }
 
     [Theory]

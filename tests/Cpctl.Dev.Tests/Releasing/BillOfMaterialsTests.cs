@@ -45,7 +45,7 @@ public sealed class BillOfMaterialsTests : IDisposable
     [InlineData("Microsoft.AspNetCore.App.Runtime.")]
     public void Notices_OfTheProduct_NameItsRuntimePacks(string pack)
     {
-        var packages = RestoredPackage.ReadTarget(Path.Combine(DevPaths.Repository, "cli/obj/project.assets.json"), "net10.0");
+        var packages = RestoredPackage.ReadTarget(Path.Combine(DevPaths.Repository, "cli/obj/project.assets.json"), "net11.0");
 
         Assert.Contains(pack, ThirdPartyNotices.Of(packages, DevPaths.Repository), StringComparison.Ordinal);
     }
@@ -66,7 +66,7 @@ public sealed class BillOfMaterialsTests : IDisposable
 
     /// <summary>Returns the NuGet packages of the development tool, which are restored like the product's.</summary>
     private static IReadOnlyList<RestoredPackage> Packages() =>
-        RestoredPackage.ReadTarget(Path.Combine(DevPaths.Repository, "tools/Cpctl.Dev/obj/project.assets.json"), "net10.0");
+        RestoredPackage.ReadTarget(Path.Combine(DevPaths.Repository, "tools/Cpctl.Dev/obj/project.assets.json"), "net11.0");
 
     /// <summary>
     /// Validates a bill of materials against the CycloneDX schemas, with their published URLs removed so that references resolve locally.
@@ -74,19 +74,19 @@ public sealed class BillOfMaterialsTests : IDisposable
     private async Task<CommandResult> ValidateAsync(JsonNode bom)
     {
         var assets = JsonNode.Parse(
-            await File.ReadAllTextAsync(Path.Combine(DevPaths.Repository, "tests/Cpctl.Dev.Tests/obj/project.assets.json"), Cancel)
+            await File.ReadAllTextAsync(Path.Combine(DevPaths.Repository, "tests/Cpctl.Dev.Tests/obj/project.assets.json"), Cancellation)
         )!;
         var packages = assets["packageFolders"]!.AsObject().First().Key;
         var schemas = Assembly.LoadFile(Path.Combine(packages, "cyclonedx.core/12.1.2/lib/net10.0/CycloneDX.Core.dll"));
         foreach (var name in new[] { "bom-1.6.schema.json", "spdx.schema.json", "jsf-0.82.schema.json" })
         {
             await using var source = schemas.GetManifestResourceStream("CycloneDX.Core.Schemas." + name)!;
-            var schema = (await JsonNode.ParseAsync(source, cancellationToken: Cancel))!.AsObject();
+            var schema = (await JsonNode.ParseAsync(source, cancellationToken: Cancellation))!.AsObject();
             Assert.True(schema.Remove("$id"));
-            await File.WriteAllTextAsync(Path.Combine(_folder.FullName, name), schema.ToJsonString(), Cancel);
+            await File.WriteAllTextAsync(Path.Combine(_folder.FullName, name), schema.ToJsonString(), Cancellation);
         }
         var file = Path.Combine(_folder.FullName, "bom.json");
-        await File.WriteAllTextAsync(file, bom.ToJsonString(), Cancel);
+        await File.WriteAllTextAsync(file, bom.ToJsonString(), Cancellation);
         var schemaFile = Path.Combine(_folder.FullName, "bom-1.6.schema.json");
         return await new Command(
             "/usr/bin/jsonschema",
@@ -95,8 +95,6 @@ public sealed class BillOfMaterialsTests : IDisposable
             "--instance",
             file,
             schemaFile
-        ).RunAsync(Cancel);
+        ).RunAsync(Cancellation);
     }
-
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 }

@@ -62,11 +62,8 @@ internal sealed class EtcdControl(TestCluster cluster, string member)
             UseShellExecute = false,
             Environment = { ["ETCDCTL_API"] = "3" },
         };
-        using var process = Process.Start(start)!;
-        var error = process.StandardError.ReadToEndAsync(TestContext.Current.CancellationToken);
-        var output = await process.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
-        await process.WaitForExitAsync(TestContext.Current.CancellationToken);
-        Assert.True(process.ExitCode == 0, await error);
-        return output;
+        var run = await Process.RunAndCaptureTextAsync(start, Cancellation);
+        Assert.True(run.ExitStatus.ExitCode == 0, run.StandardError);
+        return run.StandardOutput;
     }
 }

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using System.Runtime.InteropServices;
 
 namespace Cpctl.Etcd.Tests.Real;
 
@@ -54,8 +55,7 @@ internal sealed class LaunchedProcess : IAsyncDisposable
 
     internal async Task TerminateAsync()
     {
-        using var kill = Process.Start("kill", ["-TERM", $"{_process.Id}"])!;
-        await kill.WaitForExitAsync();
+        _process.Signal(PosixSignal.SIGTERM);
         await ExitCodeAsync(TimeSpan.FromSeconds(20));
     }
 

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Runtime.InteropServices;
 
 namespace Cpctl.Etcd.Tests.Real;
 
@@ -42,7 +43,7 @@ internal sealed class LoneMember : IAsyncDisposable
                 return false;
             }
         });
-        using var kill = Process.Start("kill", ["-TERM", $"{_process.Id}"])!;
+        _process.Signal(PosixSignal.SIGTERM);
         await _process.WaitForExitAsync(cancellationToken).WaitAsync(TimeSpan.FromSeconds(20), cancellationToken);
     }
 

@@ -19,8 +19,6 @@ public sealed class BackupTunnelTests : IAsyncDisposable
     private readonly InProcessNode _node = new();
     private readonly FirstLine _output = new();
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     public async ValueTask DisposeAsync()
     {
         await _node.DisposeAsync();
@@ -35,37 +33,37 @@ public sealed class BackupTunnelTests : IAsyncDisposable
         var authority = SignerSet.Create(new PkiSettings { Endpoint = "lb:6443" }, TimeProvider.System).Cluster.Bundle;
         var onNode = ReadOnlyApiUser.KubeconfigOf(new Uri($"https://{server.LocalEndpoint}"), authority, "c0ffee");
         Announce(BackupTunnel.Announcement(TemporaryNode.Write(_node.Paths.At("kubeconfig"), onNode)));
-        using var interruption = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
+        using var interruption = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
 
         var run = RunAsync(interruption.Token);
 
-        var kubeconfig = (await _output.Line.WaitAsync(Cancel))["export KUBECONFIG=".Length..];
+        var kubeconfig = (await _output.Line.WaitAsync(Cancellation))["export KUBECONFIG=".Length..];
         var url = ClusterConnectionConfig.FromKubeconfig(kubeconfig).Endpoints[0];
         Assert.Equal(
             ReadOnlyApiUser.KubeconfigOf(new Uri($"https://127.0.0.1:{url.Port}"), authority, "c0ffee"),
-            await File.ReadAllTextAsync(kubeconfig, Cancel)
+            await File.ReadAllTextAsync(kubeconfig, Cancellation)
         );
         Assert.NotEqual(((IPEndPoint)server.LocalEndpoint).Port, url.Port);
         Assert.Equal(FileModes.Secret, File.GetUnixFileMode(kubeconfig));
         using var first = await ConnectAsync();
-        using var firstOnNode = await server.AcceptTcpClientAsync(Cancel);
+        using var firstOnNode = await server.AcceptTcpClientAsync(Cancellation);
         using var second = await ConnectAsync();
-        using var secondOnNode = await server.AcceptTcpClientAsync(Cancel);
+        using var secondOnNode = await server.AcceptTcpClientAsync(Cancellation);
         await ArrivesAsync(second, secondOnNode);
         await ArrivesAsync(firstOnNode, first);
         first.Close();
-        Assert.Equal(0, await firstOnNode.GetStream().ReadAsync(new byte[1], Cancel));
+        Assert.Equal(0, await firstOnNode.GetStream().ReadAsync(new byte[1], Cancellation));
 
         await interruption.CancelAsync();
 
         Assert.Equal(0, await run);
         Assert.False(Path.Exists(Path.GetDirectoryName(kubeconfig)));
-        Assert.Equal(0, await second.GetStream().ReadAsync(new byte[1], Cancel));
+        Assert.Equal(0, await second.GetStream().ReadAsync(new byte[1], Cancellation));
 
         async Task<TcpClient> ConnectAsync()
         {
             var client = new TcpClient();
-            await client.ConnectAsync(IPAddress.Loopback, url.Port, Cancel);
+            await client.ConnectAsync(IPAddress.Loopback, url.Port, Cancellation);
             return client;
         }
     }
@@ -79,7 +77,7 @@ public sealed class BackupTunnelTests : IAsyncDisposable
     {
         Announce(announcement);
 
-        var error = await Assert.ThrowsAsync<CpctlException>(() => RunAsync(Cancel));
+        var error = await Assert.ThrowsAsync<CpctlException>(() => RunAsync(Cancellation));
 
         await _node.JobsEndAsync();
         Assert.Equal(("the node's answer is invalid", false), (error.Why, _output.Line.IsCompleted));
@@ -88,14 +86,17 @@ public sealed class BackupTunnelTests : IAsyncDisposable
     private static async Task ArrivesAsync(TcpClient from, TcpClient to)
     {
         var (sent, received) = (RandomNumberGenerator.GetBytes(300_000), new byte[300_000]);
-        await Task.WhenAll(from.GetStream().WriteAsync(sent, Cancel).AsTask(), to.GetStream().ReadExactlyAsync(received, Cancel).AsTask());
+        await Task.WhenAll(
+            from.GetStream().WriteAsync(sent, Cancellation).AsTask(),
+            to.GetStream().ReadExactlyAsync(received, Cancellation).AsTask()
+        );
         Assert.Equal(sent, received);
     }
 
     private void Announce(string line) =>
         _node.Command = async (_, streams, interruption) =>
         {
-            await streams.Out.WriteLineAsync(line);
+            await streams.Out.WriteLineAsync(line, CancellationToken.None);
             await Task.Delay(Timeout.Infinite, interruption).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             return 0;
         };
@@ -113,9 +114,9 @@ public sealed class BackupTunnelTests : IAsyncDisposable
 
         public Task<string> Line => _line.Task;
 
-        public override Task WriteLineAsync(string? value)
+        public override Task WriteLineAsync(ReadOnlyMemory<char> buffer, CancellationToken cancellationToken = default)
         {
-            _line.TrySetResult(value ?? "");
+            _line.TrySetResult(buffer.ToString());
             return Task.CompletedTask;
         }
     }

@@ -21,8 +21,8 @@ internal static class LogsCommand
                 using var cluster = new Cluster(ClusterSettings.Development, Progress.Silent);
                 var node = await cluster.NodeAsync(parsed.GetValue(name)!, cancellationToken);
                 var result = await NodeLogs.ReadAsync(node, parsed.GetValue(component)!, cancellationToken);
-                await Console.Out.WriteAsync(result.Output);
-                await Console.Error.WriteAsync(result.Error);
+                await Console.Out.WriteAsync(result.Output, CancellationToken.None);
+                await Console.Error.WriteAsync(result.Error, CancellationToken.None);
                 return result.ExitCode;
             }
         );

@@ -58,7 +58,7 @@ internal sealed record RestoredPackage(
     /// The packages with assemblies, and the runtime itself where it is compiled in. Analyzers and compilers are left out.
     /// </summary>
     /// <param name="assets">NuGet's project.assets.json.</param>
-    /// <param name="target">A restore target such as net10.0/linux-x64.</param>
+    /// <param name="target">A restore target such as net11.0/linux-x64.</param>
     internal static IReadOnlyList<RestoredPackage> ReadTarget(string assets, string target)
     {
         var json = Parse(assets);

@@ -31,7 +31,7 @@ internal sealed class TestProgram(string name, IReadOnlyList<string> options, bo
     /// <summary>The log files of the run and the rerun, for investigating a flaky test.</summary>
     public IReadOnlyList<string> Logs => [LogOf(""), LogOf(Second)];
 
-    private string Executable => Path.Combine(DevPaths.Repository, "tests", Name, "bin", "Debug", "net10.0", Name);
+    private string Executable => Path.Combine(DevPaths.Repository, "tests", Name, "bin", "Debug", "net11.0", Name);
 
     /// <summary>Builds every program of the solution.</summary>
     public static Task BuildAllAsync(Progress progress, CancellationToken cancellationToken) =>

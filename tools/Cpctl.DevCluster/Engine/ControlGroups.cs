@@ -16,7 +16,8 @@ internal static class ControlGroups
     /// <param name="end">The task that stops the container.</param>
     public static async Task ThawUntilAsync(string id, Task end)
     {
-        while (await Task.WhenAny(end, Task.Delay(PollInterval)) != end)
+        using var poll = new PeriodicTimer(PollInterval);
+        while (await Task.WhenAny(end, poll.WaitForNextTickAsync().AsTask()) != end)
             Thaw(id);
         await end;
     }

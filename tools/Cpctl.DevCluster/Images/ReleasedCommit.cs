@@ -5,11 +5,16 @@ namespace Cpctl.DevCluster.Images;
 /// <summary>The commits that tests/Releases records, and their programs, which are built from this repository's history.</summary>
 public static class ReleasedCommit
 {
-    /// <summary>A script that publishes a commit with that commit's own script.</summary>
+    /// <summary>
+    /// A script that publishes a commit with that commit's own script and for its own .NET release, but with today's SDK, so that a
+    /// machine needs only one.
+    /// </summary>
     private const string Publish = """
         source=$(mktemp -d)
         trap 'rm -rf "$source"' EXIT
         git archive "$1" | tar -x -C "$source"
+        cp global.json "$source"
+        cp tools/binaries/released-runtime.targets "$source/Directory.Build.targets"
         MSBUILDDISABLENODEREUSE=1 RunAnalyzers=false "$source/tools/binaries/publish-cpctl.sh" "$2"
         """;
 
