@@ -38,7 +38,22 @@ public sealed class OwnCrashReporterTests : IDisposable
 
         await _simulation.TurnsAsync(5);
 
+        Assert.Contains("cpctl:next", _simulation.Node.Cri.Pulled);
+        Assert.NotNull(_simulation.Node.Running(Self));
         Assert.True(IsNamed);
+    }
+
+    [Fact]
+    public async Task Turn_TheContainerIsTwoMinutesOld_EndsTheReport()
+    {
+        await RestartAsync(2);
+        await _simulation.TurnAsync();
+        Assert.True(IsNamed);
+
+        _simulation.Node.Cri.Epoch -= TimeSpan.FromSeconds(120 + _simulation.Node.Running(Self)!.Id);
+        await _simulation.TurnAsync();
+
+        Assert.False(IsNamed);
     }
 
     /// <summary>The containers are dated an hour ahead, as after the clock was set back.</summary>
@@ -66,8 +81,9 @@ public sealed class OwnCrashReporterTests : IDisposable
         for (var restart = 0; restart < restarts; restart++)
         {
             node.Running(Self)!.Kill(node.Now);
-            while (node.Running(Self) is null)
+            for (var tick = 0; tick < 600 && node.Running(Self) is null; tick++)
                 node.Tick();
+            Assert.NotNull(node.Running(Self));
         }
 
         (node.Cri.KeepsSandboxes, node.Cri.Epoch) = (true, _simulation.Time.GetUtcNow());
