@@ -27,13 +27,11 @@ public sealed class OverviewServerTests : IAsyncLifetime
         _server = new OverviewServer(_cluster);
     }
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     public async ValueTask InitializeAsync()
     {
         _api.Put(ResourceTypes.ControlPlanes, ReportedControlPlane() with { Metadata = new() { Name = ControlPlane.OnlyName } });
         _api.Put(ResourceTypes.ControlPlaneNodes, ReportedCluster.Node("cp1"));
-        _address = await _server.StartAsync(0, Cancel);
+        _address = await _server.StartAsync(0, Cancellation);
     }
 
     public async ValueTask DisposeAsync()
@@ -60,11 +58,11 @@ public sealed class OverviewServerTests : IAsyncLifetime
         if (origin is not null)
             request.Headers.Add("Origin", origin.Replace("PORT", $"{_address.Port}", StringComparison.Ordinal));
 
-        using var response = await _http.SendAsync(request, Cancel);
+        using var response = await _http.SendAsync(request, Cancellation);
 
         Assert.Equal(expected, response.StatusCode);
         Assert.StartsWith("default-src 'none'", response.Headers.GetValues("Content-Security-Policy").Single(), StringComparison.Ordinal);
-        Assert.InRange((await response.Content.ReadAsByteArrayAsync(Cancel)).Length, 1, 300_000);
+        Assert.InRange((await response.Content.ReadAsByteArrayAsync(Cancellation)).Length, 1, 300_000);
     }
 
     [Fact]
@@ -115,7 +113,7 @@ public sealed class OverviewServerTests : IAsyncLifetime
     {
         _api.Refuse = (_, path) => path.StartsWith("/api/v1", StringComparison.Ordinal) ? Error(HttpStatusCode.Forbidden) : null;
 
-        var snapshot = await LiveClusterOverview.ReadAsync(_api, TimeProvider.System, Cancel);
+        var snapshot = await LiveClusterOverview.ReadAsync(_api, TimeProvider.System, Cancellation);
 
         Assert.Contains("the diffs of revisions, because you can't list secrets", snapshot.Picture!.Hidden);
         Assert.Single(snapshot.Picture.Status.Nodes);
@@ -151,10 +149,10 @@ public sealed class OverviewServerTests : IAsyncLifetime
     /// <summary>Follows the events as a tab does.</summary>
     private async Task<JsonNode> UntilAsync(Func<JsonNode, bool> holds)
     {
-        using var events = new StreamReader(await _http.GetStreamAsync(new Uri(_address, "events"), Cancel));
+        using var events = new StreamReader(await _http.GetStreamAsync(new Uri(_address, "events"), Cancellation));
         while (true)
         {
-            var line = await events.ReadLineAsync(Cancel) ?? throw new IOException("the events have ended");
+            var line = await events.ReadLineAsync(Cancellation) ?? throw new IOException("the events have ended");
             if (line.StartsWith("data: ", StringComparison.Ordinal) && JsonNode.Parse(line[6..]) is { } snapshot && holds(snapshot))
                 return snapshot;
         }

@@ -28,8 +28,6 @@ public sealed class EtcdServiceAdoptionTests : IDisposable
             Members = [.. _cluster.Members.Select(member => member with { Info = member.Info with { Name = $"etcd{4 - member.Id}" } })],
         };
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     public void Dispose() => _cluster.Dispose();
 
     [Fact]
@@ -89,13 +87,13 @@ public sealed class EtcdServiceAdoptionTests : IDisposable
     [Fact]
     public async Task Stop_RunningService_IsKeptFromStartingAgain()
     {
-        await Unit().StopAsync(3, Cancel);
+        await Unit().StopAsync(3, Cancellation);
 
         Assert.Equal(["systemctl daemon-reload", "systemctl stop etcd.service", "systemctl reset-failed etcd.service"], _commands);
         Assert.EndsWith(
             "ConditionPathExists=!/etc/systemd/system/etcd.service.d/zz-cpctl-etcd.conf\n\n"
                 + "[Service]\nRestart=no\nSendSIGKILL=yes\nTimeoutStopSec=3\n",
-            await File.ReadAllTextAsync(DropIn, Cancel),
+            await File.ReadAllTextAsync(DropIn, Cancellation),
             StringComparison.Ordinal
         );
         Assert.Equal("etcd.service", EtcdServiceUnit.Find(Paths)?.Name);
@@ -104,18 +102,18 @@ public sealed class EtcdServiceAdoptionTests : IDisposable
     [Fact]
     public async Task Start_AfterCpctlsEtcdHasRun_LeavesNoDropIn()
     {
-        await Unit().StopAsync(3, Cancel);
+        await Unit().StopAsync(3, Cancellation);
 
-        await Unit().StartAsync(Cancel);
+        await Unit().StartAsync(Cancellation);
 
         Assert.Equal("systemctl start --no-block etcd.service", _commands[^1]);
         Assert.EndsWith(
             "[Unit]\nConditionPathExistsGlob=!/etc/kubernetes/manifests/etcd-r*.yaml\n",
-            await File.ReadAllTextAsync(DropIn, Cancel),
+            await File.ReadAllTextAsync(DropIn, Cancellation),
             StringComparison.Ordinal
         );
 
-        await Unit().ReleaseAsync(Cancel);
+        await Unit().ReleaseAsync(Cancellation);
 
         Assert.False(Directory.Exists(Path.GetDirectoryName(DropIn)));
         Assert.Null(EtcdServiceUnit.Find(Paths));

@@ -19,8 +19,6 @@ public sealed class KubeadmCertificateRenewalTests : IDisposable
 
     private string Server => _files.Paths.At($"{KubeadmFolder.Pki}/apiserver.crt");
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     public void Dispose() => _files.Dispose();
 
     [Fact]
@@ -59,7 +57,7 @@ public sealed class KubeadmCertificateRenewalTests : IDisposable
         _files.WriteLeaf("apiserver", "ca", -1);
         await using var output = new StringWriter();
 
-        await new KubeadmCertificateRenewal(Services, output, TextWriter.Null) { IsDryRun = true }.RunAsync(null, null, Cancel);
+        await new KubeadmCertificateRenewal(Services, output, TextWriter.Null) { IsDryRun = true }.RunAsync(null, null, Cancellation);
 
         Assert.Equal($"cp1 would renew {Server}\n", output.ToString());
         Assert.Equal([Server], Plan().Files.Keys);
@@ -75,7 +73,7 @@ public sealed class KubeadmCertificateRenewalTests : IDisposable
         File.Delete(_files.Paths.At($"{KubeadmFolder.Pki}/ca.key"));
         var renewal = new KubeadmCertificateRenewal(Services, TextWriter.Null, TextWriter.Null) { IsDryRun = true };
 
-        var error = await Assert.ThrowsAsync<CpctlException>(() => renewal.RunAsync(node, name, Cancel));
+        var error = await Assert.ThrowsAsync<CpctlException>(() => renewal.RunAsync(node, name, Cancellation));
 
         Assert.Equal(code, error.Code);
     }

@@ -12,14 +12,12 @@ public sealed class ManifestFileLoaderTests : IDisposable
     private const string Good = "{apiVersion: v1, kind: Namespace, metadata: {name: a}}";
     private readonly DirectoryInfo _folder = TemporaryFolder.Create();
 
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
-
     public void Dispose() => _folder.Delete(recursive: true);
 
     [Fact]
     public async Task AddTo_Files_AreSetsBehindThoseOfTheConfiguration()
     {
-        var maps = await ManifestFileLoader.ReadAsync([File("Kube_Flannel.yml", Good), File("coredns.yaml", Good)], Token);
+        var maps = await ManifestFileLoader.ReadAsync([File("Kube_Flannel.yml", Good), File("coredns.yaml", Good)], Cancellation);
         var controlPlane = ManifestFileLoader.AddTo(
             new ControlPlane { Spec = { Manifests = [new ManifestsReference { Name = "own", ConfigMap = "own" }] } },
             maps
@@ -50,7 +48,7 @@ public sealed class ManifestFileLoaderTests : IDisposable
             Path.Combine(_folder.FullName, "missing.yaml"),
         ];
 
-        var error = await Assert.ThrowsAsync<CpctlException>(() => ManifestFileLoader.ReadAsync(files, Token));
+        var error = await Assert.ThrowsAsync<CpctlException>(() => ManifestFileLoader.ReadAsync(files, Cancellation));
 
         Assert.Equal(ExitCode.BadInput, error.Code);
         string[] expected =

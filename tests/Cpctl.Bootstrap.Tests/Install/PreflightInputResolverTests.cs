@@ -56,15 +56,13 @@ public sealed class PreflightInputResolverTests : IDisposable
         await BeginAsync();
         var other = Write(
             "other.yaml",
-            (await File.ReadAllTextAsync(_config, Token)).Replace("v1.20.2", "v1.20.3", StringComparison.Ordinal)
+            (await File.ReadAllTextAsync(_config, Cancellation)).Replace("v1.20.2", "v1.20.3", StringComparison.Ordinal)
         );
 
         var error = await Assert.ThrowsAsync<CpctlException>(() => ResolveAsync(other));
 
         Assert.Equal((ExitCode.Refused, "spec.version: \"v1.20.2\", now \"v1.20.3\""), (error.Code, error.Why));
     }
-
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     private async Task BeginAsync()
     {
@@ -75,7 +73,7 @@ public sealed class PreflightInputResolverTests : IDisposable
         };
         var begun = await new BootstrapRequestResolver(new FakeHost(), new FakeCri(), _node.Paths, TimeProvider.System).ResolveAsync(
             arguments,
-            Token
+            Cancellation
         );
         begun.Record.Save(_node.Paths);
     }
@@ -83,7 +81,7 @@ public sealed class PreflightInputResolverTests : IDisposable
     private Task<PreflightInput> ResolveAsync(string config, string? image = null)
     {
         var request = new PreflightInputResolver(new FakeHost(), new FakeCri(), _node.Paths, TimeProvider.System);
-        return request.ResolveAsync(new PreflightArguments(config, null, null, []) { Image = image }, Token);
+        return request.ResolveAsync(new PreflightArguments(config, null, null, []) { Image = image }, Cancellation);
     }
 
     private string Write(string name, string text) => TemporaryNode.Write(Path.Combine(_node.Paths.Root, "given", name), text);

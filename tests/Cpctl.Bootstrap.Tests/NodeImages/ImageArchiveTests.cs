@@ -16,8 +16,6 @@ public sealed class ImageArchiveTests : IDisposable
 
     public ImageArchiveTests() => _host.ProgramFolder = _node.Paths.Root;
 
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
-
     public void Dispose() => _node.Dispose();
 
     [Fact]
@@ -52,7 +50,7 @@ public sealed class ImageArchiveTests : IDisposable
                 "images tag --force -- registry.example.org/etcd:3 registry.example.org/etcd@sha256:5f1e",
                 "images tag --force -- registry.example.org/cpctl:0.1.0 registry.example.org/cpctl@sha256:5f1f",
             ],
-            await File.ReadAllLinesAsync(calls, Token)
+            await File.ReadAllLinesAsync(calls, Cancellation)
         );
     }
 
@@ -87,7 +85,7 @@ public sealed class ImageArchiveTests : IDisposable
         File.CreateSymbolicLink(_node.Paths.At("ctr"), "/bin/false");
         _host.Programs.Add("ctr");
         Assert.Equal(ExitCode.Failed, (await Assert.ThrowsAsync<CpctlException>(() => SaveAsync(file))).Code);
-        Assert.Equal("old", await File.ReadAllTextAsync(file, Token));
+        Assert.Equal("old", await File.ReadAllTextAsync(file, Cancellation));
         Assert.False(File.Exists(file + ".partial"));
     }
 
@@ -96,13 +94,13 @@ public sealed class ImageArchiveTests : IDisposable
     {
         var file = Archive(("index.json", """{"manifests": [{"annotations": {"io.containerd.image.name": "example.org/etcd:3"}}]}"""));
         var archive = new ImageArchive(_host, _cri, _node.Paths) { IsDryRun = true };
-        await Assert.ThrowsAsync<CpctlException>(() => archive.LoadAsync(file, Token));
+        await Assert.ThrowsAsync<CpctlException>(() => archive.LoadAsync(file, Cancellation));
 
         File.CreateSymbolicLink(_node.Paths.At("ctr"), "/bin/false");
         _host.Programs.Add("ctr");
-        await archive.SaveAsync([new NeededImage("example.org/dns:1", null, IsPresent: true)], file, Token);
+        await archive.SaveAsync([new NeededImage("example.org/dns:1", null, IsPresent: true)], file, Cancellation);
 
-        Assert.Equal("example.org/etcd:3", Assert.Single(await archive.LoadAsync(file, Token)));
+        Assert.Equal("example.org/etcd:3", Assert.Single(await archive.LoadAsync(file, Cancellation)));
     }
 
     [Fact]
@@ -116,13 +114,13 @@ public sealed class ImageArchiveTests : IDisposable
         );
     }
 
-    private Task<IReadOnlyList<string>> LoadAsync(string file) => new ImageArchive(_host, _cri, _node.Paths).LoadAsync(file, Token);
+    private Task<IReadOnlyList<string>> LoadAsync(string file) => new ImageArchive(_host, _cri, _node.Paths).LoadAsync(file, Cancellation);
 
     private Task SaveAsync(string file) =>
         new ImageArchive(_host, _cri, _node.Paths).SaveAsync(
             [new NeededImage("registry.example.org/etcd:3", null, IsPresent: true)],
             file,
-            Token
+            Cancellation
         );
 
     private string Archive(params (string Name, string Content)[] files)

@@ -22,8 +22,6 @@ public sealed class NeededImagesTests
         Settings = new ReportedRuntimeConfig { SandboxImage = "registry.example.org/pause:3.9" },
     };
 
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task List_Configuration_NamesEachImageOnceWithWhatIsKnown()
     {
@@ -68,7 +66,7 @@ public sealed class NeededImagesTests
                 new NeededImage("registry.example.org/b:1", null, IsPresent: false),
             ],
             said.Add,
-            Token
+            Cancellation
         );
         Assert.Equal(("registry.example.org/b:1", "dTpw"), Assert.Single(_cri.Pulled.Select(pull => (pull.Image, pull.Credentials?.Auth))));
         Assert.Equal(["present registry.example.org/a:1", "pulled  registry.example.org/b:1"], said);
@@ -80,7 +78,7 @@ public sealed class NeededImagesTests
         _cri.Fault = new CriException("401 Unauthorized", isUnreachable: false);
         NeededImage[] images = [new("a.example.org/a:1", null, IsPresent: false), new("b.example.org/b:1", null, IsPresent: false)];
         var error = await Assert.ThrowsAsync<CpctlException>(() =>
-            new RuntimeImagePuller(new ImagePuller(_cri, "/nonexistent.json")).PullAsync(images, _ => { }, Token)
+            new RuntimeImagePuller(new ImagePuller(_cri, "/nonexistent.json")).PullAsync(images, _ => { }, Cancellation)
         );
         Assert.Equal(2, _cri.Pulled.Count);
         Assert.Contains("2 of 2", error.What, StringComparison.Ordinal);
@@ -97,6 +95,10 @@ public sealed class NeededImagesTests
             Etcd = new EtcdSpec { Version = "3.5.30" },
             Images = new ImagesSpec { Cpctl = cpctl, Pause = Pause },
         };
-        return new NeededImages(new FakeHost(), _cri, new NodePaths("/")).ListAsync(new ControlPlane { Spec = spec }, further, Token);
+        return new NeededImages(new FakeHost(), _cri, new NodePaths("/")).ListAsync(
+            new ControlPlane { Spec = spec },
+            further,
+            Cancellation
+        );
     }
 }

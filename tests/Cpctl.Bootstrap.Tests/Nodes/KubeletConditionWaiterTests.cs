@@ -23,8 +23,6 @@ public sealed class KubeletConditionWaiterTests : IDisposable
     private readonly FakeTimeProvider _time = new(DateTimeOffset.FromUnixTimeSeconds(1000));
     private readonly List<string> _said = [];
 
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
-
     public void Dispose() => _node.Dispose();
 
     [Fact]
@@ -95,11 +93,11 @@ public sealed class KubeletConditionWaiterTests : IDisposable
         _time.AutoAdvanceAmount = TimeSpan.FromSeconds(30);
         var start = new KubeletStarter(new KubeletServiceControl(_host, _node.Paths), _cri, _node.Paths, Wait());
 
-        var error = await Assert.ThrowsAsync<CpctlException>(() => start.EnsureAsync(new SilentProgress(), Token));
+        var error = await Assert.ThrowsAsync<CpctlException>(() => start.EnsureAsync(new SilentProgress(), Cancellation));
         Assert.Equal("waited 300 s for the kubelet to start a pod", error.What);
 
         _cri.Pods.Add($"{Pod}-cp1");
-        await start.EnsureAsync(new SilentProgress(), Token);
+        await start.EnsureAsync(new SilentProgress(), Cancellation);
     }
 
     [Fact]
@@ -113,9 +111,12 @@ public sealed class KubeletConditionWaiterTests : IDisposable
             PullFailures = new Dictionary<string, string> { [pinned] = "timeout" },
         };
 
-        Assert.Equal($"{Pod}: its image {pinned} is not on this node, and can't be pulled: timeout", await pods.DescribeAsync(Pod, Token));
+        Assert.Equal(
+            $"{Pod}: its image {pinned} is not on this node, and can't be pulled: timeout",
+            await pods.DescribeAsync(Pod, Cancellation)
+        );
         _cri.Images.Add(pinned);
-        Assert.Equal($"{Pod}: the kubelet has not started it yet", await pods.DescribeAsync(Pod, Token));
+        Assert.Equal($"{Pod}: the kubelet has not started it yet", await pods.DescribeAsync(Pod, Cancellation));
     }
 
     [Theory]
@@ -124,7 +125,7 @@ public sealed class KubeletConditionWaiterTests : IDisposable
     public async Task Describe_ContainerExited_QuotesItsLogUnlessThePowerWasCut(string reason, string expected)
     {
         Container(CriContainerState.Exited, 255, reason);
-        Assert.Equal($"{Pod}: {expected}", await new StaticPodStateDescriber(_cri, _node.Paths, "cp1").DescribeAsync(Pod, Token));
+        Assert.Equal($"{Pod}: {expected}", await new StaticPodStateDescriber(_cri, _node.Paths, "cp1").DescribeAsync(Pod, Cancellation));
     }
 
     private void Container(CriContainerState state, int exitCode, string reason)
@@ -159,7 +160,9 @@ public sealed class KubeletConditionWaiterTests : IDisposable
     private Task<CpctlException> FailAsync(int restartsPerLook, string state = "active")
     {
         var restarts = 500;
-        return Assert.ThrowsAsync<CpctlException>(() => Wait().UntilAsync("it", TimeSpan.FromMinutes(1), LookAsync, _said.Add, "", Token));
+        return Assert.ThrowsAsync<CpctlException>(() =>
+            Wait().UntilAsync("it", TimeSpan.FromMinutes(1), LookAsync, _said.Add, "", Cancellation)
+        );
 
         Task<string?> LookAsync(CancellationToken cancellationToken)
         {

@@ -18,8 +18,6 @@ public sealed class FirewallTests : IDisposable
     private readonly TemporaryNode _node = new();
     private readonly FakeHost _host = new();
 
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
-
     private PreflightInput Subject => PreflightInputs.Of(_node);
 
     public void Dispose() => _node.Dispose();
@@ -90,7 +88,7 @@ public sealed class FirewallTests : IDisposable
         EnableUfw(rule);
         var subject = Subject with { NodeIp = address, HasVxlan = hasVxlan };
 
-        var finding = Assert.Single(await FirewallChange.FindAsync(subject, _host, Token)).Finding;
+        var finding = Assert.Single(await FirewallChange.FindAsync(subject, _host, Cancellation)).Finding;
 
         Assert.StartsWith(remedy, finding.Remedy, StringComparison.Ordinal);
         Assert.Empty(await FixesAsync(subject));
@@ -181,7 +179,7 @@ public sealed class FirewallTests : IDisposable
     }
 
     private async Task<IEnumerable<string>> FixesAsync(PreflightInput subject) =>
-        (await new PreflightFixer(_host, TimeProvider.System).PreviewAsync(subject, Token)).Select(step =>
+        (await new PreflightFixer(_host, TimeProvider.System).PreviewAsync(subject, Cancellation)).Select(step =>
             step.Replace("firewall: run ", "", StringComparison.Ordinal)
         );
 }

@@ -9,19 +9,17 @@ namespace Cpctl.Bootstrap.Tests.Support;
 [Trait("Category", "Unit")]
 public sealed class SupportArchiveTests
 {
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Merge_FileBeyondItsNode_IsRefused()
     {
         using var foreign = new MemoryStream();
         await using (var made = new SupportArchive(foreign, new TextRedactor([]), DateTimeOffset.UnixEpoch))
-            await made.TryAddAsync("nodes/cp1/x", () => Task.FromResult("x"), Token);
+            await made.TryAddAsync("nodes/cp1/x", () => Task.FromResult("x"), Cancellation);
         foreign.Position = 0;
         using var output = new MemoryStream();
         await using var sut = new SupportArchive(output, new TextRedactor([]), DateTimeOffset.UnixEpoch);
 
-        await Assert.ThrowsAsync<InvalidDataException>(() => sut.MergeAsync(foreign, "nodes/cp2", 1 << 20, Token));
+        await Assert.ThrowsAsync<InvalidDataException>(() => sut.MergeAsync(foreign, "nodes/cp2", 1 << 20, Cancellation));
     }
 
     [Theory]
@@ -37,13 +35,16 @@ public sealed class SupportArchiveTests
             for (var file = 0; file < files; file++)
             {
                 using var content = new MemoryStream(new byte[bytes]);
-                await tar.WriteEntryAsync(new PaxTarEntry(TarEntryType.RegularFile, $"nodes/cp2/{file}") { DataStream = content }, Token);
+                await tar.WriteEntryAsync(
+                    new PaxTarEntry(TarEntryType.RegularFile, $"nodes/cp2/{file}") { DataStream = content },
+                    Cancellation
+                );
             }
         }
 
         foreign.Position = 0;
         await using var sut = new SupportArchive(Stream.Null, new TextRedactor([]), DateTimeOffset.UnixEpoch);
 
-        await Assert.ThrowsAsync<InvalidDataException>(() => sut.MergeAsync(foreign, "nodes/cp2", 1 << 20, Token));
+        await Assert.ThrowsAsync<InvalidDataException>(() => sut.MergeAsync(foreign, "nodes/cp2", 1 << 20, Cancellation));
     }
 }

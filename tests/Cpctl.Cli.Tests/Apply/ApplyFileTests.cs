@@ -16,8 +16,6 @@ public sealed class ApplyFileTests : IDisposable
 
     private string Config => _node.Paths.At("cluster.yaml");
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     public void Dispose() => _node.Dispose();
 
     [Theory]
@@ -48,7 +46,7 @@ public sealed class ApplyFileTests : IDisposable
     {
         await WriteAsync(spec);
 
-        var error = await Assert.ThrowsAsync<CpctlException>(() => ClusterFile.ReadAsync(Config, Cancel));
+        var error = await Assert.ThrowsAsync<CpctlException>(() => ClusterFile.ReadAsync(Config, Cancellation));
 
         Assert.Equal(ExitCode.BadInput, error.Code);
         Assert.Contains(problem, error.Why, StringComparison.Ordinal);
@@ -60,8 +58,8 @@ public sealed class ApplyFileTests : IDisposable
         await WriteAsync($"manifests: [net.yaml], hosts: [{One}]");
         TemporaryNode.Write(_node.Paths.At("net.yaml"), "{apiVersion: v1, kind: Namespace, metadata: {name: net}}");
 
-        var file = await ClusterFile.ReadAsync(Config, Cancel);
-        var objects = KubectlManifestFile.Read(await file.ReadObjectsAsync(Cancel), "objects");
+        var file = await ClusterFile.ReadAsync(Config, Cancellation);
+        var objects = KubectlManifestFile.Read(await file.ReadObjectsAsync(Cancellation), "objects");
 
         Assert.Empty(objects.Problems);
         Assert.Equal(
@@ -76,6 +74,6 @@ public sealed class ApplyFileTests : IDisposable
             Config,
             $"{{apiVersion: {CpctlApiGroup.Current}, kind: ControlPlane, spec: {{version: v1.34.3}}}}\n---\n"
                 + $"{{apiVersion: {CpctlApiGroup.Current}, kind: Hosts, spec: {{{hosts}}}}}\n",
-            Cancel
+            Cancellation
         );
 }

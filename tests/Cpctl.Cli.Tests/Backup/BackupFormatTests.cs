@@ -18,8 +18,6 @@ public sealed class BackupFormatTests : IDisposable
     private static readonly byte[] Snapshot = File.ReadAllBytes(CaseFiles.PathOf("databases/first-meta-torn.db"));
     private readonly TemporaryNode _node = new();
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     public void Dispose() => _node.Dispose();
 
     [Theory]
@@ -64,9 +62,9 @@ public sealed class BackupFormatTests : IDisposable
     {
         var fifo = _node.Paths.At("fifo");
         using (var made = Process.Start("mkfifo", [fifo]))
-            await made.WaitForExitAsync(Cancel);
+            await made.WaitForExitAsync(Cancellation);
         // Opening a pipe waits for the other end.
-        var writing = Task.Run(() => File.WriteAllBytes(fifo, Snapshot), Cancel);
+        var writing = Task.Run(() => File.WriteAllBytes(fifo, Snapshot), Cancellation);
 
         var run = await InspectAsync(fifo);
 
@@ -87,7 +85,7 @@ public sealed class BackupFormatTests : IDisposable
         };
         var services = new CliServices(console, TimeProvider.System, new FakeHost(), _node.Paths);
 
-        Assert.Equal(code, await CommandLineRunner.RunAsync(["backup", "inspect", "-"], services, Cancel));
+        Assert.Equal(code, await CommandLineRunner.RunAsync(["backup", "inspect", "-"], services, Cancellation));
 
         Assert.Contains(told, output.ToString(), StringComparison.Ordinal);
     }
@@ -120,7 +118,7 @@ public sealed class BackupFormatTests : IDisposable
     private async Task<string> WriteAsync(string name, byte[] content)
     {
         var file = _node.Paths.At(name);
-        await File.WriteAllBytesAsync(file, content, Cancel);
+        await File.WriteAllBytesAsync(file, content, Cancellation);
         return file;
     }
 

@@ -15,14 +15,12 @@ public sealed class KubeconfigCaseTests : IDisposable
 {
     private readonly TemporaryNode _node = new();
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     public void Dispose() => _node.Dispose();
 
     [Fact]
     public async Task Inspect_CommentSpeaksOfPem_IsKnownAsKubeconfig()
     {
-        var run = await InspectAsync(await File.ReadAllBytesAsync(CaseFiles.PathOf("kubeconfigs/ok-comment-with-pem-words"), Cancel));
+        var run = await InspectAsync(await File.ReadAllBytesAsync(CaseFiles.PathOf("kubeconfigs/ok-comment-with-pem-words"), Cancellation));
 
         Assert.Contains(": kubeconfig", run.Output, StringComparison.Ordinal);
         Assert.Contains("cluster c, certificate", run.Output, StringComparison.Ordinal);
@@ -33,7 +31,7 @@ public sealed class KubeconfigCaseTests : IDisposable
     [InlineData("apiVersion: v1\nkind: Config\n", "apiVersion: v1\n")]
     public async Task Inspect_WithoutKind_IsKnownAsKubeconfig(string part, string instead)
     {
-        var text = await File.ReadAllTextAsync(CaseFiles.PathOf("kubeconfigs/split/two"), Cancel);
+        var text = await File.ReadAllTextAsync(CaseFiles.PathOf("kubeconfigs/split/two"), Cancellation);
 
         Assert.Contains(
             ": kubeconfig",
@@ -49,7 +47,7 @@ public sealed class KubeconfigCaseTests : IDisposable
     [InlineData(true, false)]
     public async Task Inspect_Utf16_IsKnownAndTold(bool bigEndian, bool marked)
     {
-        var text = await File.ReadAllTextAsync(CaseFiles.PathOf("kubeconfigs/split/two"), Cancel);
+        var text = await File.ReadAllTextAsync(CaseFiles.PathOf("kubeconfigs/split/two"), Cancellation);
         var encoding = new UnicodeEncoding(bigEndian, marked);
 
         var run = await InspectAsync([.. encoding.GetPreamble(), .. encoding.GetBytes(text)]);
@@ -128,7 +126,7 @@ public sealed class KubeconfigCaseTests : IDisposable
         using var client = ClientWithPlugin("{command: ./plugin.sh}", options);
 
         // Nobody listens there: that the request was tried at all shows that the plugin gave its token.
-        var failed = await Assert.ThrowsAsync<KubernetesTransportException>(() => client.GetRawAsync("/readyz", Cancel));
+        var failed = await Assert.ThrowsAsync<KubernetesTransportException>(() => client.GetRawAsync("/readyz", Cancellation));
 
         Assert.Contains("No API server can be reached", failed.Message, StringComparison.Ordinal);
         Assert.Equal("open https://login.example.org and say \\u001b[1mABCD: ", heard.Text);
@@ -154,7 +152,7 @@ public sealed class KubeconfigCaseTests : IDisposable
         var options = new KubernetesClientOptions { PluginTimeout = TimeSpan.FromSeconds(0.2) };
         using var client = ClientWithPlugin("{command: sleep, args: ['60']}", options);
 
-        var failed = await Assert.ThrowsAsync<KubernetesTransportException>(() => client.GetRawAsync("/readyz", Cancel));
+        var failed = await Assert.ThrowsAsync<KubernetesTransportException>(() => client.GetRawAsync("/readyz", Cancellation));
 
         Assert.Contains("did not finish within 0.2 s", failed.Message, StringComparison.Ordinal);
     }
@@ -174,7 +172,7 @@ public sealed class KubeconfigCaseTests : IDisposable
     private async Task<CommandRun> InspectAsync(byte[] content)
     {
         var file = _node.Paths.At("config");
-        await File.WriteAllBytesAsync(file, content, Cancel);
+        await File.WriteAllBytesAsync(file, content, Cancellation);
         File.SetUnixFileMode(file, UnixFileMode.UserRead | UnixFileMode.UserWrite);
         return await CommandRun.OfAsync(_node, "certs", "inspect", file);
     }

@@ -17,8 +17,6 @@ public sealed class ConfigInitTests : IDisposable
 
     private string Key => _node.Paths.At("recovery.key");
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     public void Dispose() => _node.Dispose();
 
     [Fact]
@@ -27,7 +25,7 @@ public sealed class ConfigInitTests : IDisposable
         var run = await RunAsync(Config);
 
         var spec = await ReadAsync();
-        var identity = Assert.Single(AgeIdentity.ParseFile(await File.ReadAllTextAsync(Key, Cancel)));
+        var identity = Assert.Single(AgeIdentity.ParseFile(await File.ReadAllTextAsync(Key, Cancellation)));
         Assert.Equal((0, "v1.34.3", true), (run.ExitCode, spec.Version, spec.KubeProxy.Enabled));
         Assert.Equal((true, "24h"), (spec.Upgrade?.Rehearse, spec.Upgrade?.Trial?.Duration));
         Assert.NotNull(spec.Dns);
@@ -44,8 +42,8 @@ public sealed class ConfigInitTests : IDisposable
         await RunAsync(Config);
         Assert.True(string.IsNullOrEmpty((await ReadAsync()).Etcd.Version));
 
-        var text = await File.ReadAllTextAsync(Config, Cancel);
-        await File.WriteAllTextAsync(Config, text.Replace("# etcd: ", "etcd: ", StringComparison.Ordinal), Cancel);
+        var text = await File.ReadAllTextAsync(Config, Cancellation);
+        await File.WriteAllTextAsync(Config, text.Replace("# etcd: ", "etcd: ", StringComparison.Ordinal), Cancellation);
 
         Assert.Equal("3.6.14-0", (await ReadAsync()).Etcd.Version);
     }
@@ -89,7 +87,7 @@ public sealed class ConfigInitTests : IDisposable
 
         Assert.Equal(3, (await RunAsync(Config)).ExitCode);
         Assert.Equal([existing], Directory.GetFileSystemEntries(_node.Paths.Root));
-        Assert.Equal("mine", await File.ReadAllTextAsync(existing, Cancel));
+        Assert.Equal("mine", await File.ReadAllTextAsync(existing, Cancellation));
     }
 
     [Theory]
@@ -131,5 +129,5 @@ public sealed class ConfigInitTests : IDisposable
 
     private Task<CommandRun> RunAsync(params string[] arguments) => CommandRun.OfAsync(_node, _host, ["config", "init", .. arguments]);
 
-    private async Task<ControlPlaneSpec> ReadAsync() => (await ConfigFile.ReadNewClusterAsync(Config, Cancel)).Spec;
+    private async Task<ControlPlaneSpec> ReadAsync() => (await ConfigFile.ReadNewClusterAsync(Config, Cancellation)).Spec;
 }

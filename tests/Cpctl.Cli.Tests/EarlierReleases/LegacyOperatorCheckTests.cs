@@ -27,8 +27,6 @@ public sealed class LegacyOperatorCheckTests : IDisposable
         _api.Put(ResourceTypes.Leases, RecordedLease);
     }
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     private ControlPlane ControlPlane => _api.Get(ResourceTypes.ControlPlanes, null, ControlPlane.OnlyName);
 
     private Lease RecordedLease =>
@@ -82,36 +80,36 @@ public sealed class LegacyOperatorCheckTests : IDisposable
     [Fact]
     public async Task RolloutPause_SetsTheFieldThatThisOperatorReads()
     {
-        await new RolloutPauseSetter(_api).SetAsync(paused: true, dryRun: false, Cancel);
+        await new RolloutPauseSetter(_api).SetAsync(paused: true, dryRun: false, Cancellation);
         Assert.True(ControlPlane.Spec.Rollout.Paused);
 
-        await new RolloutPauseSetter(_api).SetAsync(paused: false, dryRun: false, Cancel);
+        await new RolloutPauseSetter(_api).SetAsync(paused: false, dryRun: false, Cancellation);
         Assert.False(PauseAnnotation.IsRolloutPaused(ControlPlane));
     }
 
     [Fact]
     public Task BackupPause_IsRefused() =>
-        AssertRefusedAsync(() => new BackupPauseHandler(_api, TestConsole.Silent).SetAsync(paused: true, dryRun: false, Cancel));
+        AssertRefusedAsync(() => new BackupPauseHandler(_api, TestConsole.Silent).SetAsync(paused: true, dryRun: false, Cancellation));
 
     [Fact]
     public Task Evict_IsRefusedInsteadOfBecomingAPlainRemoval()
     {
         var removal = new NodeRemovalRequester(_api, TimeProvider.System, TextWriter.Null, TextWriter.Null);
-        return AssertRefusedAsync(() => removal.RemoveAsync("cp1", evict: true, dryRun: false, wait: false, Cancel));
+        return AssertRefusedAsync(() => removal.RemoveAsync("cp1", evict: true, dryRun: false, wait: false, Cancellation));
     }
 
     [Fact]
     public Task RotationToAProvidedAuthority_IsRefused()
     {
         var rotation = new RotationRequester(_api, RotationName.Etcd, SignerSet.TryLoad(_release.Paths)!.FrontProxy.Active);
-        return AssertRefusedAsync(() => rotation.CheckAsync(ControlPlane, Cancel));
+        return AssertRefusedAsync(() => rotation.CheckAsync(ControlPlane, Cancellation));
     }
 
     [Fact]
     public Task Pool_IsRefused()
     {
         Refuse("nodepools", HttpStatusCode.NotFound);
-        return AssertRefusedAsync(() => new NodePoolAssigner(_api).ChangeAsync("cp1", "gpu", dryRun: false, Cancel));
+        return AssertRefusedAsync(() => new NodePoolAssigner(_api).ChangeAsync("cp1", "gpu", dryRun: false, Cancellation));
     }
 
     private async Task AssertRefusedAsync(Func<Task> command)
@@ -128,5 +126,8 @@ public sealed class LegacyOperatorCheckTests : IDisposable
             path.Contains($"/{plural}", StringComparison.Ordinal) ? new KubernetesApiException(status, $"{status}", "refused") : null;
 
     private Task<string?> ProblemAsync(TimeSpan later) =>
-        new StaleStatusGuard(_api, TestConsole.Silent, new ImpatientTime(_release.RecordedAt + later)).ProblemAsync(ControlPlane, Cancel);
+        new StaleStatusGuard(_api, TestConsole.Silent, new ImpatientTime(_release.RecordedAt + later)).ProblemAsync(
+            ControlPlane,
+            Cancellation
+        );
 }

@@ -20,14 +20,12 @@ public sealed class UserDataTests
     private readonly FakeKubernetes _api = new();
     private readonly FakeTimeProvider _time = new(new DateTimeOffset(2030, 1, 1, 0, 0, 0, TimeSpan.Zero));
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task CloudInit_ForAPool_HasAWorkerTokenWithCountAndLifetimeInAFileOfRoot()
     {
         var text = (await CreateAsync("lb.example:6443")).CloudInit();
 
-        var token = Assert.Single(await new BootstrapTokenStore(_api, _time).ListAsync(Cancel));
+        var token = Assert.Single(await new BootstrapTokenStore(_api, _time).ListAsync(Cancellation));
         Assert.Equal((NodeRole.Worker, 5, _time.GetUtcNow() + Lifetime), (token.Role, token.Count, token.ExpiresAt));
         Assert.Equal(
             "gpu",
@@ -47,9 +45,9 @@ public sealed class UserDataTests
     {
         using var node = new TemporaryNode();
         var file = Path.Combine(node.Paths.Root, "worker.ign");
-        await File.WriteAllTextAsync(file, (await CreateAsync(endpoint)).Ignition().ToJsonString(), Cancel);
+        await File.WriteAllTextAsync(file, (await CreateAsync(endpoint)).Ignition().ToJsonString(), Cancellation);
 
-        var run = await ProgramRunResult.RunAsync(Repository.PathOf("tools/binaries/ignition-validate.sh"), [file], Cancel);
+        var run = await ProgramRunResult.RunAsync(Repository.PathOf("tools/binaries/ignition-validate.sh"), [file], Cancellation);
 
         Assert.Equal(new ProgramRunResult(0, "", ""), run);
     }
@@ -91,6 +89,6 @@ public sealed class UserDataTests
                 .Of("kubernetes", "lb.example:6443", signers.Cluster.Bundle, signers.ClusterId)
                 .Deserialize(ApiJson.Default.ConfigMap)!
         );
-        return new JoinTokenCreator(_api, _time) { Count = 5 }.CreateUserDataAsync(pool, Lifetime, dryRun, Cancel);
+        return new JoinTokenCreator(_api, _time) { Count = 5 }.CreateUserDataAsync(pool, Lifetime, dryRun, Cancellation);
     }
 }

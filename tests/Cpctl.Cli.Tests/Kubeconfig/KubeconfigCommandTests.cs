@@ -21,8 +21,6 @@ public sealed class KubeconfigCommandTests : IDisposable
     private readonly StringWriter _output = new();
     private readonly StringWriter _error = new();
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     private CliConsole Console => TestConsole.Of(_output, _error);
 
     public void Dispose()
@@ -95,7 +93,7 @@ public sealed class KubeconfigCommandTests : IDisposable
         _cluster.Bind("shop", "team", "edit", ("Group", "developers"));
         _output.GetStringBuilder().Clear();
 
-        await new KubeconfigRevokeHandler(_cluster.Api, Console, _time).RunAsync("jane", dryRun: false, Cancel);
+        await new KubeconfigRevokeHandler(_cluster.Api, Console, _time).RunAsync("jane", dryRun: false, Cancellation);
 
         Assert.Contains(
             "removed clusterrolebinding/cpctl:user:jane:view: ClusterRole view\n",
@@ -112,11 +110,11 @@ public sealed class KubeconfigCommandTests : IDisposable
         await IssueAsync(Jane("developers", "testers"));
         _output.GetStringBuilder().Clear();
 
-        await new KubeconfigListHandler(_cluster.Api, Console, _time).RunAsync(OutputFormat.Table, Cancel);
+        await new KubeconfigListHandler(_cluster.Api, Console, _time).RunAsync(OutputFormat.Table, Cancellation);
         Assert.Matches("jane +developers,testers +2030-01-02 03:04Z +2030-01-02 11:04Z", _output.ToString());
 
         _output.GetStringBuilder().Clear();
-        await new KubeconfigListHandler(_cluster.Api, Console, _time).RunAsync(OutputFormat.Json, Cancel);
+        await new KubeconfigListHandler(_cluster.Api, Console, _time).RunAsync(OutputFormat.Json, Cancellation);
         Assert.Equal("2030-01-02T11:04:05Z", (string?)JsonNode.Parse(_output.ToString())!["items"]![0]!["expiresAt"]);
     }
 
@@ -130,6 +128,6 @@ public sealed class KubeconfigCommandTests : IDisposable
             Endpoints = [new Uri("https://api.example.org:6443")],
             AuthorityPem = _cluster.AuthorityPem,
         };
-        return new KubeconfigIssueHandler(_cluster.Api, own, Console, _time).RunAsync(user, server: null, file, Cancel);
+        return new KubeconfigIssueHandler(_cluster.Api, own, Console, _time).RunAsync(user, server: null, file, Cancellation);
     }
 }

@@ -38,8 +38,6 @@ public sealed class UpgradeBackupTests
         _upgrades = new(_cluster.Revisions, () => _caches.Nodes.List(), () => _caches.Backups.List(), _cluster.Progress, _cluster.Time);
     }
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     private bool IsHeld => _cluster.Progress.Step is RolloutStep.Wait { Backup: not null };
 
     private long HighestTarget => _caches.Nodes.List().Max(node => node.Spec.TargetRevision);
@@ -232,7 +230,7 @@ public sealed class UpgradeBackupTests
             _cluster.Time,
             NullLogger<BackupController>.Instance
         );
-        await rollout.ReconcileAsync(Cancel);
-        await backups.ReconcileAsync(Cancel);
+        await rollout.ReconcileAsync(Cancellation);
+        await backups.ReconcileAsync(Cancellation);
     }
 }

@@ -24,8 +24,6 @@ public sealed class ProposalTests : IDisposable
 
     private readonly TemporaryNode _node = new();
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     public void Dispose() => _node.Dispose();
 
     [Fact]
@@ -114,7 +112,7 @@ public sealed class ProposalTests : IDisposable
         using var session = host.Session = await OpenAsync();
 
         var search = new BackupSearch(await FileAsync(), new(null, null, null, null), TimeProvider.System);
-        var found = await search.FindAsync([host], null, Cancel);
+        var found = await search.FindAsync([host], null, Cancellation);
 
         Assert.Empty(search.Problems);
         Assert.Equal(
@@ -122,10 +120,10 @@ public sealed class ProposalTests : IDisposable
             found.Select(one => (one.Host, Path.GetFileName(one.Location), one.LastWrite!.Time!.Value, one.Damage is not null))
         );
         using var folder = new RemoteBackupDir(host, At("on-the-host"));
-        Assert.Equal("x"u8.ToArray(), await folder.ReadAsync("cpctl-by-hand.tar.age", Cancel));
-        Assert.Empty(await folder.Folder("missing").ListAsync(Cancel));
-        Assert.Empty(await folder.ListFoldersAsync(Cancel));
-        Assert.Contains("on-the-host", await folder.Folder("..").ListFoldersAsync(Cancel));
+        Assert.Equal("x"u8.ToArray(), await folder.ReadAsync("cpctl-by-hand.tar.age", Cancellation));
+        Assert.Empty(await folder.Folder("missing").ListAsync(Cancellation));
+        Assert.Empty(await folder.ListFoldersAsync(Cancellation));
+        Assert.Contains("on-the-host", await folder.Folder("..").ListFoldersAsync(Cancellation));
     }
 
     [Theory]
@@ -158,9 +156,9 @@ public sealed class ProposalTests : IDisposable
         TemporaryNode.Write(At("recovery.key"), AgeIdentity.Create().ToKeyFile(Now));
         var (copy, file) = (TemporaryNode.Write(At("cluster.backups/cpctl-20260301T120000Z-cp1.tar.age"), header), await FileAsync());
 
-        var found = await new BackupSearch(file, new(null, null, null, null), TimeProvider.System).FindAsync([], null, Cancel);
+        var found = await new BackupSearch(file, new(null, null, null, null), TimeProvider.System).FindAsync([], null, Cancellation);
         var error = await Assert.ThrowsAsync<CpctlException>(() =>
-            new BackupSearch(file, new(copy, null, null, null), TimeProvider.System).FindAsync([], null, Cancel)
+            new BackupSearch(file, new(copy, null, null, null), TimeProvider.System).FindAsync([], null, Cancellation)
         );
 
         Assert.StartsWith("it is encrypted for 1 other key(s)", Assert.Single(found).Damage, StringComparison.Ordinal);
@@ -173,7 +171,7 @@ public sealed class ProposalTests : IDisposable
         using var release = new ReleaseFixture("7a5a774f");
         File.Copy(release.Bundle, TemporaryNode.Write(At("cluster.backups/cpctl-20260301T120000Z-cp1.tar")), overwrite: true);
         var (file, stale) = (await FileAsync(), "sha256:" + new string('0', 64));
-        var found = await new BackupSearch(file, new(null, null, null, stale), TimeProvider.System).FindAsync([], null, Cancel);
+        var found = await new BackupSearch(file, new(null, null, null, stale), TimeProvider.System).FindAsync([], null, Cancellation);
         var older = new BackupCandidate("older", null, new(Now.AddMinutes(-150)));
 
         var line = Assert.Single(RecoveryOptionText.Rejected(JudgeWithoutDisks([Host("cp1", 1)], [.. found, older])));
@@ -184,7 +182,7 @@ public sealed class ProposalTests : IDisposable
             StringComparison.Ordinal
         );
         var search = new BackupSearch(file, new(null, null, null, line.Split(" --ca-cert-hash ")[1]), TimeProvider.System);
-        Assert.Null(Assert.Single(await search.FindAsync([], null, Cancel)).Damage);
+        Assert.Null(Assert.Single(await search.FindAsync([], null, Cancellation)).Damage);
     }
 
     [Theory]
@@ -223,7 +221,7 @@ public sealed class ProposalTests : IDisposable
             $"{{apiVersion: {CpctlApiGroup.Current}, kind: ControlPlane, spec: {{version: v1.34.3, backup: {backup}}}}}\n---\n"
                 + $"{{apiVersion: {CpctlApiGroup.Current}, kind: Hosts, spec: {{hosts: [{{address: a, role: control-plane}}]}}}}\n"
         );
-        var file = await ClusterFile.ReadAsync(At("cluster.yaml"), Cancel);
+        var file = await ClusterFile.ReadAsync(At("cluster.yaml"), Cancellation);
 
         // A file may not name a temporary directory.
         file.Spec.Backup!.Destination.Directory = At("on-the-host");
@@ -239,7 +237,7 @@ public sealed class ProposalTests : IDisposable
             printf '#!/bin/sh\nPATH=%s:$PATH exec sh\n' "$0" >ssh
             chmod +x sudo ssh
             """;
-        await ProgramRunResult.RunAsync("sh", ["-c", write, _node.Paths.Root], Cancel);
-        return await SshSession.OpenAsync(new SshTarget("host"), new SshOptions { Program = At("ssh") }, TimeProvider.System, Cancel);
+        await ProgramRunResult.RunAsync("sh", ["-c", write, _node.Paths.Root], Cancellation);
+        return await SshSession.OpenAsync(new SshTarget("host"), new SshOptions { Program = At("ssh") }, TimeProvider.System, Cancellation);
     }
 }

@@ -15,8 +15,6 @@ public sealed class ReleaseMirrorTests : IDisposable
 
     public ReleaseMirrorTests() => _registry.AddRelease("up", "v1.30.2", "3.5.31-0");
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     private string Up => $"{_registry.Host}/up";
 
     private string Access => AccessTo(_registry);
@@ -63,7 +61,10 @@ public sealed class ReleaseMirrorTests : IDisposable
         await _folder.RunAsync(
             $"publish oci://{site.Host}/releases:stable ~/again.tar --images-from {site.Host}/k8s --images-to {Up} --release v1.30.2 {atSite}"
         );
-        Assert.Equal(await File.ReadAllBytesAsync(_folder["site.tar"], Cancel), await File.ReadAllBytesAsync(_folder["again.tar"], Cancel));
+        Assert.Equal(
+            await File.ReadAllBytesAsync(_folder["site.tar"], Cancellation),
+            await File.ReadAllBytesAsync(_folder["again.tar"], Cancellation)
+        );
     }
 
     [Fact]
@@ -101,7 +102,7 @@ public sealed class ReleaseMirrorTests : IDisposable
     {
         await _folder.BuildAsync($"{Release} --image-repository {Up} {Access}");
         await _folder.RunAsync($"publish ~/index.json ~/site.tar --images-from {Up} {Trusted}");
-        var good = await File.ReadAllTextAsync(_folder["site.tar"], Encoding.Latin1, Cancel);
+        var good = await File.ReadAllTextAsync(_folder["site.tar"], Encoding.Latin1, Cancellation);
         (string Why, string Content)[] faults =
         [
             ("not a complete archive", good[..(good.Length / 2)]),
@@ -114,7 +115,7 @@ public sealed class ReleaseMirrorTests : IDisposable
 
         foreach (var (why, content) in faults)
         {
-            await File.WriteAllTextAsync(_folder["bad.tar"], content, Encoding.Latin1, Cancel);
+            await File.WriteAllTextAsync(_folder["bad.tar"], content, Encoding.Latin1, Cancellation);
             await _folder.FailsAsync(3, why, $"verify ~/bad.tar {Trusted}");
             await _folder.FailsAsync(3, why, $"publish ~/bad.tar {Mirror}");
         }

@@ -54,8 +54,6 @@ public sealed class AdmissionReenablerTests
         _api.Put(AdmissionRelaxation.Bindings, Read(Binding));
     }
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     private AdmissionWebhookOrPolicy Stored => _api.Get(Validating, null, "gate");
 
     private string State =>
@@ -170,7 +168,7 @@ public sealed class AdmissionReenablerTests
     private async Task<List<string>> RelaxAsync(bool relaxesPolicies = true)
     {
         var names = new List<string>();
-        await AdmissionRelaxation.RunAsync(_api, relaxesPolicies, names.Add, Cancel);
+        await AdmissionRelaxation.RunAsync(_api, relaxesPolicies, names.Add, Cancellation);
         return names;
     }
 
@@ -181,7 +179,7 @@ public sealed class AdmissionReenablerTests
         foreach (var pause in seconds)
         {
             _time.Advance(TimeSpan.FromSeconds(pause));
-            await _controller.RoundAsync(Cancel);
+            await _controller.RoundAsync(Cancellation);
         }
     }
 }

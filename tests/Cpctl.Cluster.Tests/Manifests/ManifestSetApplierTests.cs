@@ -33,8 +33,6 @@ public class ManifestSetApplierTests
     private readonly FakeObjects _objects = new();
     private ControlPlane _cluster = Waves.Cluster();
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Run_DefinitionAndNamespaceInLaterFiles_ComeFirst()
     {
@@ -347,11 +345,11 @@ public class ManifestSetApplierTests
     private async Task<ManifestReconcileResult> RunAsync(params LoadedManifestSet[] sets)
     {
         var inventory = ManifestInventory.Of(
-            await _kubernetes.TryGetAsync(ResourceTypes.ConfigMaps, "cpctl-system", ManifestInventory.Name, Cancel)
+            await _kubernetes.TryGetAsync(ResourceTypes.ConfigMaps, "cpctl-system", ManifestInventory.Name, Cancellation)
         );
         var isHeld = ManifestsRollout.Hold(_cluster, inventory) is not null;
         var applier = new ManifestSetApplier(_kubernetes.For(ManifestsController.Declaration), _objects) { HoldsChanges = isHeld };
-        return await applier.RunAsync(sets, inventory, Cancel);
+        return await applier.RunAsync(sets, inventory, Cancellation);
     }
 
     private static LoadedManifestSet Set(string name, params string[] manifests) =>
@@ -361,9 +359,9 @@ public class ManifestSetApplierTests
         };
 
     private Task<JsonObject> CreateConfigMapAsync(string name) =>
-        _objects.ApplyAsync(Sources + name, JsonNode.Parse(Map(name))!.AsObject(), "kubectl", force: false, Cancel);
+        _objects.ApplyAsync(Sources + name, JsonNode.Parse(Map(name))!.AsObject(), "kubectl", force: false, Cancellation);
 
-    private Task<bool> DeleteAsync(string path) => _objects.DeleteAsync(path, (string)_objects[path]["metadata"]!["uid"]!, Cancel);
+    private Task<bool> DeleteAsync(string path) => _objects.DeleteAsync(path, (string)_objects[path]["metadata"]!["uid"]!, Cancellation);
 
     private void Refuse(string name, string message = "metadata.name: Invalid value") =>
         _objects.Refuse = write =>

@@ -27,8 +27,6 @@ public sealed class ManifestStorageTests
             }
         );
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     private ConfigMap Stored => _api.Get(ResourceTypes.ConfigMaps, Own, "net");
 
     [Theory]
@@ -43,7 +41,7 @@ public sealed class ManifestStorageTests
         Assert.Equal(ManifestStorage.Placeholder, Stored.Data!["b.yaml"]);
         Assert.Equal(Plain, Stored.Data["a.yaml"]);
         Assert.Equal("u", Assert.Single(_api.Get(ResourceTypes.Secrets, Own, "net.secrets").Metadata.OwnerReferences!).Uid);
-        Assert.Equal(text, (await ManifestStorage.ReadAsync(_api, "net", Cancel))!.Data!["b.yaml"]);
+        Assert.Equal(text, (await ManifestStorage.ReadAsync(_api, "net", Cancellation))!.Data!["b.yaml"]);
     }
 
     [Fact]
@@ -53,7 +51,7 @@ public sealed class ManifestStorageTests
 
         await WriteAsync(Plain);
 
-        Assert.Null(await _api.TryGetAsync(ResourceTypes.Secrets, Own, "net.secrets", Cancel));
+        Assert.Null(await _api.TryGetAsync(ResourceTypes.Secrets, Own, "net.secrets", Cancellation));
         Assert.Equal(Plain, Stored.Data!["b.yaml"]);
     }
 
@@ -73,7 +71,7 @@ public sealed class ManifestStorageTests
     public async Task Load_SecretIsGone_LeavesTheSetAsItIs()
     {
         await WriteAsync(Password);
-        await _api.DeleteAsync(ResourceTypes.Secrets, Own, "net.secrets", Cancel);
+        await _api.DeleteAsync(ResourceTypes.Secrets, Own, "net.secrets", Cancellation);
 
         var loaded = await LoadAsync();
 
@@ -96,9 +94,9 @@ public sealed class ManifestStorageTests
         ManifestStorage.WriteAsync(
             _api,
             ObjectManifestBuilder.OfConfigMap("net", Own, new() { ["a.yaml"] = Plain, ["b.yaml"] = second }),
-            Cancel
+            Cancellation
         );
 
     private async Task<LoadedManifestSet> LoadAsync() =>
-        (await UserManifestLoader.ReadAsync(_api, new() { Manifests = [new() { Name = "net", ConfigMap = "net" }] }, Cancel))[0];
+        (await UserManifestLoader.ReadAsync(_api, new() { Manifests = [new() { Name = "net", ConfigMap = "net" }] }, Cancellation))[0];
 }

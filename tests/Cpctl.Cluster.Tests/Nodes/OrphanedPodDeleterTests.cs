@@ -12,8 +12,6 @@ public sealed class OrphanedPodDeleterTests
     private readonly FakeKubernetes _api = new();
     private readonly FakeTimeProvider _time = new();
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     private OrphanedPodDeleter Orphans => new(_api, _time);
 
     private IEnumerable<string> Deleted => _api.Writes.Select(write => write.Split('/')[^1]).Order(StringComparer.Ordinal);
@@ -39,7 +37,7 @@ public sealed class OrphanedPodDeleterTests
         pod.Spec!.TerminationGracePeriodSeconds = gracePeriod;
         Put(pod, PodOn("w2", "other"));
 
-        Assert.Null(await Orphans.DeleteOnAsync("w1", Cancel));
+        Assert.Null(await Orphans.DeleteOnAsync("w1", Cancellation));
 
         Assert.Equal(isDeleted ? "web" : "", string.Join(' ', Deleted));
     }
@@ -50,7 +48,7 @@ public sealed class OrphanedPodDeleterTests
         _api.Put(ResourceTypes.Nodes, new KubeNode { Metadata = new ObjectMeta { Name = "w1" } });
         Put(PodOn("w1", "web"));
 
-        Assert.Null(await Orphans.DeleteOnAsync("w1", Cancel));
+        Assert.Null(await Orphans.DeleteOnAsync("w1", Cancellation));
 
         Assert.Empty(Deleted);
     }
@@ -66,7 +64,7 @@ public sealed class OrphanedPodDeleterTests
             return null;
         };
 
-        Assert.Null(await Orphans.DeleteOnAsync("w1", Cancel));
+        Assert.Null(await Orphans.DeleteOnAsync("w1", Cancellation));
 
         Assert.Empty(Deleted);
     }
@@ -77,7 +75,7 @@ public sealed class OrphanedPodDeleterTests
         Put(PodOn("w1", "web"));
         _api.Refuse = (verb, _) => verb == "delete" ? new OperationCanceledException() : null;
 
-        Assert.EndsWith("took more than 20s", await Orphans.DeleteOnAsync("w1", Cancel), StringComparison.Ordinal);
+        Assert.EndsWith("took more than 20s", await Orphans.DeleteOnAsync("w1", Cancellation), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -87,11 +85,11 @@ public sealed class OrphanedPodDeleterTests
         var unanswered = new HashSet<string>(StringComparer.Ordinal);
         _api.Refuse = (verb, path) => verb == "delete" && unanswered.Add(path) ? new OperationCanceledException() : null;
 
-        Assert.NotNull(await Orphans.DeleteOnAsync("w1", Cancel));
+        Assert.NotNull(await Orphans.DeleteOnAsync("w1", Cancellation));
         Assert.Equal(16, unanswered.Count);
 
         _api.Refuse = (_, _) => null;
-        Assert.Null(await Orphans.DeleteOnAsync("w1", Cancel));
+        Assert.Null(await Orphans.DeleteOnAsync("w1", Cancellation));
         Assert.Equal(110, Deleted.Count());
     }
 
@@ -101,7 +99,7 @@ public sealed class OrphanedPodDeleterTests
         _api.Put(ResourceTypes.Nodes, new KubeNode { Metadata = new ObjectMeta { Name = "w1" } });
         Put(PodOn("cp1", "here"), PodOn("cp2", "lost-a"), PodOn("cp3", "lost-b"), PodOn("w1", "present"), PodOn(null, "pending"));
 
-        Assert.Null(await Orphans.DeleteAfterRestoreAsync("cp1", Cancel));
+        Assert.Null(await Orphans.DeleteAfterRestoreAsync("cp1", Cancellation));
 
         Assert.Equal(["lost-a", "lost-b"], Deleted);
     }
@@ -115,7 +113,11 @@ public sealed class OrphanedPodDeleterTests
                 ? new KubernetesApiException(HttpStatusCode.Forbidden, "Forbidden", "a webhook denied the request")
                 : null;
 
-        Assert.Contains("a webhook denied the request", await Orphans.DeleteAfterRestoreAsync("cp1", Cancel), StringComparison.Ordinal);
+        Assert.Contains(
+            "a webhook denied the request",
+            await Orphans.DeleteAfterRestoreAsync("cp1", Cancellation),
+            StringComparison.Ordinal
+        );
 
         Assert.Equal(["lost-a", "lost-b"], Deleted);
     }

@@ -17,8 +17,6 @@ public sealed class PruneTests
     private readonly FakeKubernetes _api = new();
     private readonly ImpatientTime _time = new(DateTimeOffset.UnixEpoch);
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     private static string Requested => ResourceTypes.ControlPlaneNodes.Path(null, "w1");
 
     private bool IsCordoned => _api.Get(ResourceTypes.Nodes, null, "w1").Spec?.Unschedulable == true;
@@ -59,13 +57,13 @@ public sealed class PruneTests
     public async Task Remove_DrainsAHealthyNodeBeforeItsRequest(string role, string circumstance, bool drains)
     {
         PutCluster(role, isMemberHealthy: circumstance != "lost member");
-        _api.Created = _ => _api.DeleteAsync(ResourceTypes.Pods, "kube-system", "dns-w1", Cancel);
+        _api.Created = _ => _api.DeleteAsync(ResourceTypes.Pods, "kube-system", "dns-w1", Cancellation);
         var removal = new NodeRemovalRequester(_api, _time, TextWriter.Null, TextWriter.Null)
         {
             SkipsDrain = circumstance == "--skip-drain",
         };
 
-        await removal.RemoveAsync("w1", evict: false, dryRun: false, wait: circumstance != "--no-wait", Cancel);
+        await removal.RemoveAsync("w1", evict: false, dryRun: false, wait: circumstance != "--no-wait", Cancellation);
 
         var before = _api.Writes.TakeWhile(write => write != $"patch {Requested}");
         Assert.Equal(drains ? "patch create delete" : "", string.Join(' ', before.Select(write => write.Split(' ')[0])));
@@ -93,7 +91,7 @@ public sealed class PruneTests
         _api.Created = _ =>
         {
             PutMembers(isOtherHealthy: false, isOwnHealthy: true);
-            return _api.DeleteAsync(ResourceTypes.Pods, "kube-system", "dns-w1", Cancel);
+            return _api.DeleteAsync(ResourceTypes.Pods, "kube-system", "dns-w1", Cancellation);
         };
 
         var error = await Assert.ThrowsAsync<CpctlException>(() => RemoveAsync(TextWriter.Null));
@@ -110,7 +108,7 @@ public sealed class PruneTests
         PutCluster(NodeRoles.Worker);
         await using var output = new StringWriter();
 
-        await Requester(output).RemoveAsync("w1", evict, dryRun: true, wait: true, Cancel);
+        await Requester(output).RemoveAsync("w1", evict, dryRun: true, wait: true, Cancellation);
 
         Assert.Equal(!evict, output.ToString().Contains("would be drained", StringComparison.Ordinal));
         Assert.Empty(_api.Writes);
@@ -122,9 +120,9 @@ public sealed class PruneTests
     public async Task Replace_DrainsTheOldNodeOnlyIfItsMemberAnswers(bool isMemberHealthy)
     {
         PutCluster(NodeRoles.ControlPlane, isMemberHealthy);
-        _api.Created = _ => _api.DeleteAsync(ResourceTypes.Pods, "kube-system", "dns-w1", Cancel);
+        _api.Created = _ => _api.DeleteAsync(ResourceTypes.Pods, "kube-system", "dns-w1", Cancellation);
 
-        await Requester().ReplaceAsync("w1", "cp1", dryRun: false, wait: true, Cancel);
+        await Requester().ReplaceAsync("w1", "cp1", dryRun: false, wait: true, Cancellation);
 
         Assert.Equal(isMemberHealthy, IsCordoned);
     }
@@ -143,7 +141,7 @@ public sealed class PruneTests
         if (isReadyOnRemoved is { } removed)
             PutPod("w1", removed);
 
-        var error = await Record.ExceptionAsync(() => new DnsReadyWaiter(_api, _time, TextWriter.Null).RunAsync(Cancel));
+        var error = await Record.ExceptionAsync(() => new DnsReadyWaiter(_api, _time, TextWriter.Null).RunAsync(Cancellation));
 
         Assert.Equal(missing, error is null ? null : Assert.IsType<CpctlException>(error).Why);
     }
@@ -160,7 +158,7 @@ public sealed class PruneTests
         new(_api, _time, output ?? TextWriter.Null, progress ?? TextWriter.Null);
 
     private Task<ExitCode> RemoveAsync(TextWriter progress) =>
-        Requester(progress: progress).RemoveAsync("w1", evict: false, dryRun: false, wait: true, Cancel);
+        Requester(progress: progress).RemoveAsync("w1", evict: false, dryRun: false, wait: true, Cancellation);
 
     /// <summary>A cluster of cp1 and w1, whose operator removes w1 as soon as that is requested.</summary>
     private void PutCluster(string role, bool isMemberHealthy = true)
@@ -183,7 +181,7 @@ public sealed class PruneTests
         _api.AfterPatch = path =>
         {
             if (path == Requested)
-                _ = _api.DeleteAsync(ResourceTypes.ControlPlaneNodes, null, "w1", Cancel);
+                _ = _api.DeleteAsync(ResourceTypes.ControlPlaneNodes, null, "w1", Cancellation);
         };
     }
 
@@ -200,7 +198,7 @@ public sealed class PruneTests
         );
     }
 
-    private Task DrainAsync() => new RemovalDrain(_api, _time, TextWriter.Null).RunAsync("w1", Cancel);
+    private Task DrainAsync() => new RemovalDrain(_api, _time, TextWriter.Null).RunAsync("w1", Cancellation);
 
     private void PutNode(string name, bool isReady) => _api.Put(ResourceTypes.Nodes, Waves.Node(name, ready: Ready(isReady).Status));
 

@@ -35,7 +35,7 @@ public sealed class OwnObjectsDeletedTests : OwnObjectsTestBase
         Api.Delete(deleted);
         await EnsureAsync();
 
-        Assert.NotNull(await Api.TryGetAsync(deleted, Cancel));
+        Assert.NotNull(await Api.TryGetAsync(deleted, Cancellation));
     }
 
     [Fact]
@@ -44,12 +44,12 @@ public sealed class OwnObjectsDeletedTests : OwnObjectsTestBase
         await EnsureAsync();
         var all = Api.Applied.ToArray();
         Array.ForEach(all, Api.Delete);
-        await Api.DeleteAsync(ResourceTypes.Secrets, WellKnownNames.SystemNamespace, WellKnownNames.SignersSecret, Cancel);
+        await Api.DeleteAsync(ResourceTypes.Secrets, WellKnownNames.SystemNamespace, WellKnownNames.SignersSecret, Cancellation);
         await EnsureAsync();
 
         foreach (var manifest in all)
-            Assert.NotNull(await Api.TryGetAsync(manifest, Cancel));
-        Assert.NotNull(await new SignersSecretStore(Api).RecipientAsync("cp1", Cancel));
+            Assert.NotNull(await Api.TryGetAsync(manifest, Cancellation));
+        Assert.NotNull(await new SignersSecretStore(Api).RecipientAsync("cp1", Cancellation));
     }
 
     [Theory]
@@ -59,7 +59,7 @@ public sealed class OwnObjectsDeletedTests : OwnObjectsTestBase
     {
         var release = ReleaseVersion.Parse(bootstrapped);
         foreach (var manifest in CrdRbacManifests.For(release).Append(CrdRbacManifests.BootstrapRecord(release)))
-            await Api.ApplyAsync(manifest, CrdRbacManifests.FieldManager, Cancel);
+            await Api.ApplyAsync(manifest, CrdRbacManifests.FieldManager, Cancellation);
         var before = Api.Applied.Count;
         await EnsureAsync();
 
@@ -75,10 +75,10 @@ public sealed class OwnObjectsDeletedTests : OwnObjectsTestBase
         await EnsureAsync();
         var role = Applied("ClusterRole cpctl:operators").First().DeepClone().AsObject();
         role["rules"] = new JsonArray();
-        await Api.ApplyAsync(role, "somebody", Cancel);
+        await Api.ApplyAsync(role, "somebody", Cancellation);
         await EnsureAsync();
 
-        Assert.NotEmpty((await Api.TryGetAsync(role, Cancel))!["rules"]!.AsArray());
+        Assert.NotEmpty((await Api.TryGetAsync(role, Cancellation))!["rules"]!.AsArray());
     }
 
     [Theory]
@@ -146,10 +146,10 @@ public sealed class OwnObjectsDeletedTests : OwnObjectsTestBase
         await EnsureAsync();
         var schema = Applied("FlowSchema cpctl").Single().DeepClone().AsObject();
         schema["spec"]!["priorityLevelConfiguration"]!["name"] = "catch-all";
-        await Api.ApplyAsync(schema, "somebody", Cancel);
+        await Api.ApplyAsync(schema, "somebody", Cancellation);
         await EnsureAsync();
 
-        Assert.Equal("cpctl", (string?)(await Api.TryGetAsync(schema, Cancel))!["spec"]!["priorityLevelConfiguration"]!["name"]);
+        Assert.Equal("cpctl", (string?)(await Api.TryGetAsync(schema, Cancellation))!["spec"]!["priorityLevelConfiguration"]!["name"]);
     }
 
     [Fact]
@@ -208,12 +208,12 @@ public sealed class OwnObjectsDeletedTests : OwnObjectsTestBase
     public async Task Ensure_ANewerCpctlMadeThem_AreLeftAlone()
     {
         await EnsureAsync();
-        await Api.ApplyAsync(CrdRbacManifests.VersionOf("9.0.0", CrdRbacManifests.For(null)).ToManifest(), "newer", Cancel);
+        await Api.ApplyAsync(CrdRbacManifests.VersionOf("9.0.0", CrdRbacManifests.For(null)).ToManifest(), "newer", Cancellation);
         var deleted = Applied("ClusterRole cpctl:operators").First();
         Api.Delete(deleted);
         await EnsureAsync();
 
-        Assert.Null(await Api.TryGetAsync(deleted, Cancel));
+        Assert.Null(await Api.TryGetAsync(deleted, Cancellation));
     }
 
     [Fact]
@@ -223,25 +223,25 @@ public sealed class OwnObjectsDeletedTests : OwnObjectsTestBase
         var node = Api.Get(ResourceTypes.ControlPlaneNodes, null, "cp1");
         node.Spec.Leave = true;
         Api.Put(ResourceTypes.ControlPlaneNodes, node);
-        await new SignersSecretStore(Api).RemoveAsync("cp1", own: null, Cancel);
+        await new SignersSecretStore(Api).RemoveAsync("cp1", own: null, Cancellation);
         await EnsureAsync();
 
-        Assert.Null(await new SignersSecretStore(Api).RecipientAsync("cp1", Cancel));
+        Assert.Null(await new SignersSecretStore(Api).RecipientAsync("cp1", Cancellation));
     }
 
     [Fact]
     public async Task OwnBox_OfAnOperatorThatDoesNotLead_IsAddedOnlyToTheLeadersSecret()
     {
         var signers = new SignersSecretStore(Api);
-        await Sut.EnsureOwnBoxAsync(Cancel);
-        Assert.Null(await signers.GenerationAsync(Cancel));
+        await Sut.EnsureOwnBoxAsync(Cancellation);
+        Assert.Null(await signers.GenerationAsync(Cancellation));
 
         using var leader = SealingKey.Create();
-        await signers.PutAsync(SignerSet.TryLoad(Node.Paths)!, "cp2", leader.PublicKey, Cancel);
-        await Sut.EnsureOwnBoxAsync(Cancel);
+        await signers.PutAsync(SignerSet.TryLoad(Node.Paths)!, "cp2", leader.PublicKey, Cancellation);
+        await Sut.EnsureOwnBoxAsync(Cancellation);
 
-        Assert.NotNull(await signers.RecipientAsync("cp1", Cancel));
-        Assert.NotNull(await signers.RecipientAsync("cp2", Cancel));
+        Assert.NotNull(await signers.RecipientAsync("cp1", Cancellation));
+        Assert.NotNull(await signers.RecipientAsync("cp2", Cancellation));
     }
 
     private ConfigMap Info() => Api.Get(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name);
@@ -252,8 +252,8 @@ public sealed class OwnObjectsDeletedTests : OwnObjectsTestBase
             ClusterInfo.Namespace,
             ClusterInfo.Name,
             new JsonObject { ["data"] = new JsonObject { [key] = value } },
-            Cancel
+            Cancellation
         );
 
-    private Task EnsureAsync() => Sut.EnsureAsync(Cancel);
+    private Task EnsureAsync() => Sut.EnsureAsync(Cancellation);
 }

@@ -34,13 +34,13 @@ public sealed class OwnObjectsRoundTests : OwnObjectsTestBase
             )!
             .AsObject();
         if (autoUpdate is not null)
-            await Api.ApplyAsync(binding, "somebody", Cancel);
+            await Api.ApplyAsync(binding, "somebody", Cancellation);
 
         await RoundsAsync(1);
         var written = (Api.Applied.Count, Api.Writes.Count);
         await RoundsAsync(2);
 
-        var stored = await Api.TryGetAsync(binding, Cancel);
+        var stored = await Api.TryGetAsync(binding, Cancellation);
         Assert.Equal(subjects, string.Join(", ", stored!["subjects"]!.AsArray().Select(one => $"{one!["kind"]} {one["name"]}")));
         Assert.Equal(written, (Api.Applied.Count, Api.Writes.Count));
         Assert.Empty(Applied("ClusterRoleBinding view"));
@@ -102,7 +102,7 @@ public sealed class OwnObjectsRoundTests : OwnObjectsTestBase
     {
         for (var round = 0; round < count; round++)
         {
-            await Sut.RoundAsync(Cancel);
+            await Sut.RoundAsync(Cancellation);
             _time.Advance(TimeSpan.FromSeconds(20));
         }
     }

@@ -52,8 +52,6 @@ public abstract class OwnObjectsTestBase : IDisposable
 
     protected bool IsAdministrator { get; private set; }
 
-    protected static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     public void Dispose()
     {
         Node.Dispose();

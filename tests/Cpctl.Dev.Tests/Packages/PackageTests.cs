@@ -46,8 +46,8 @@ public sealed class PackageTests : IDisposable
     [Fact]
     public async Task Deb_InstalledUpgradedAndPurged_LeavesAControlPlaneAsItIs()
     {
-        var old = await DebianPackage.WriteAsync(Content("0.1.0"), _folder.FullName, Cancel);
-        var next = await DebianPackage.WriteAsync(Content("0.2.0"), _folder.FullName, Cancel);
+        var old = await DebianPackage.WriteAsync(Content("0.1.0"), _folder.FullName, Cancellation);
+        var next = await DebianPackage.WriteAsync(Content("0.2.0"), _folder.FullName, Cancellation);
         var name = await RunAsync("dpkg-deb", "--show", "--showformat", "${Package} ${Version} ${Architecture}", old);
         Assert.Equal($"cpctl 0.1.0-1 {MachineArchitecture.Host.Name}", name);
         Assert.Contains("libc6 (>= 2.", await RunAsync("dpkg-deb", "--field", old, "Depends"), StringComparison.Ordinal);
@@ -67,11 +67,11 @@ public sealed class PackageTests : IDisposable
     [Fact]
     public async Task Deb_UpgradeInterrupted_LeavesAControlPlaneAndACommandAndGoesOn()
     {
-        var old = await DebianPackage.WriteAsync(Content("0.1.0"), _folder.FullName, Cancel);
-        var next = await DebianPackage.WriteAsync(Content("0.2.0"), _folder.FullName, Cancel);
+        var old = await DebianPackage.WriteAsync(Content("0.1.0"), _folder.FullName, Cancellation);
+        var next = await DebianPackage.WriteAsync(Content("0.2.0"), _folder.FullName, Cancellation);
         var part = Path.Combine(_folder.FullName, "part.deb");
-        var whole = await File.ReadAllBytesAsync(next, Cancel);
-        await File.WriteAllBytesAsync(part, whole[..(whole.Length * 3 / 4)], Cancel);
+        var whole = await File.ReadAllBytesAsync(next, Cancellation);
+        await File.WriteAllBytesAsync(part, whole[..(whole.Length * 3 / 4)], Cancellation);
         await PrepareDpkgAsync();
 
         await HoldsAsync(
@@ -92,8 +92,8 @@ public sealed class PackageTests : IDisposable
     [Fact]
     public async Task Rpm_InstalledUpgradedAndErased_LeavesAControlPlaneAsItIs()
     {
-        var old = await RpmPackage.WriteAsync(Content("0.1.0"), _folder.FullName, Cancel);
-        var next = await RpmPackage.WriteAsync(Content("0.2.0"), _folder.FullName, Cancel);
+        var old = await RpmPackage.WriteAsync(Content("0.1.0"), _folder.FullName, Cancellation);
+        var next = await RpmPackage.WriteAsync(Content("0.2.0"), _folder.FullName, Cancellation);
         var name = await RunAsync("rpm", "--query", "--package", "--queryformat", "%{NAME} %{VERSION}-%{RELEASE} %{ARCH}", old);
         Assert.Equal($"cpctl 0.1.0-1 {MachineArchitecture.Host.Rpm}", name);
         var needs = await RunAsync("rpm", "--query", "--package", "--requires", old);
@@ -116,12 +116,10 @@ public sealed class PackageTests : IDisposable
             Assert.Equal(await WrittenAsync(write), await WrittenAsync(write));
     }
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     private async Task<byte[]> WrittenAsync(Func<PackageContent, string, CancellationToken, Task<string>> write)
     {
         var folder = _folder.CreateSubdirectory(Guid.NewGuid().ToString("N"));
-        return await File.ReadAllBytesAsync(await write(Content("0.1.0"), folder.FullName, Cancel), Cancel);
+        return await File.ReadAllBytesAsync(await write(Content("0.1.0"), folder.FullName, Cancellation), Cancellation);
     }
 
     private static PackageContent Content(string version) =>
@@ -136,7 +134,7 @@ public sealed class PackageTests : IDisposable
         foreach (var file in ControlPlane)
         {
             Directory.CreateDirectory(Path.GetDirectoryName(Path.Combine(Root, file))!);
-            await File.WriteAllTextAsync(Path.Combine(Root, file), file, Cancel);
+            await File.WriteAllTextAsync(Path.Combine(Root, file), file, Cancellation);
         }
 
         await steps[0]();
@@ -153,7 +151,7 @@ public sealed class PackageTests : IDisposable
     {
         foreach (var file in new[] { "info", "updates" })
             Directory.CreateDirectory(Path.Combine(Root, "var/lib/dpkg", file));
-        await File.WriteAllTextAsync(Path.Combine(Root, "var/lib/dpkg/status"), "", Cancel);
+        await File.WriteAllTextAsync(Path.Combine(Root, "var/lib/dpkg/status"), "", Cancellation);
     }
 
     private Task<string> DpkgAsync(string action, string package) =>
@@ -172,5 +170,5 @@ public sealed class PackageTests : IDisposable
     private Task<string> RpmAsync(string action, string package) => RunAsync("rpm", "--root", Root, "--nodeps", action, package);
 
     private static async Task<string> RunAsync(string program, params string[] arguments) =>
-        (await new Command(program, arguments).RunAsync(Cancel)).EnsureSuccess().Output;
+        (await new Command(program, arguments).RunAsync(Cancellation)).EnsureSuccess().Output;
 }

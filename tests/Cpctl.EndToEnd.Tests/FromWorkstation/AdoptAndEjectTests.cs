@@ -14,9 +14,7 @@ public sealed class AdoptAndEjectTests(FreshNodes fresh) : IAsyncLifetime
     private readonly DirectoryInfo _folder = TemporaryFolder.Create();
     private string _cpctl = "";
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
-    public async ValueTask InitializeAsync() => _cpctl = (await CpctlBinary.FindAsync(Log.Progress, Cancel)).Path;
+    public async ValueTask InitializeAsync() => _cpctl = (await CpctlBinary.FindAsync(Log.Progress, Cancellation)).Path;
 
     public ValueTask DisposeAsync()
     {
@@ -30,11 +28,15 @@ public sealed class AdoptAndEjectTests(FreshNodes fresh) : IAsyncLifetime
         {
             var first = all[0];
             await KubeadmNodes.InstallAsync(fresh.Toolchain, $"{first.Address}:6443", [first], all[1..]);
-            await first.CopyOutAsync("/etc/kubernetes/admin.conf", Path.Combine(_folder.FullName, "admin.conf"), Cancel);
+            await first.CopyOutAsync("/etc/kubernetes/admin.conf", Path.Combine(_folder.FullName, "admin.conf"), Cancellation);
             var shop = await KubeadmNodes.ContainersAsync(first, "app=shop");
 
             // By default a batch is a tenth of the workers, which would be one here.
-            await File.WriteAllTextAsync(Path.Combine(_folder.FullName, "patch.yaml"), "spec: {rollout: {maxUnavailable: 2}}\n", Cancel);
+            await File.WriteAllTextAsync(
+                Path.Combine(_folder.FullName, "patch.yaml"),
+                "spec: {rollout: {maxUnavailable: 2}}\n",
+                Cancellation
+            );
 
             // The exit code is 1, because kubeadm does not encrypt Secrets.
             (await RunAsync("doctor")).Says(1, "checks on kept1, a node of kubeadm");
@@ -60,5 +62,5 @@ public sealed class AdoptAndEjectTests(FreshNodes fresh) : IAsyncLifetime
         {
             WorkingDirectory = _folder.FullName,
             OnLine = said => Log.Progress.Say($"  {said}"),
-        }.RunAsync(Cancel);
+        }.RunAsync(Cancellation);
 }

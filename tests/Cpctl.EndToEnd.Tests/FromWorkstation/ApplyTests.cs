@@ -20,14 +20,12 @@ public sealed class ApplyTests(FreshNodes fresh)
     /// <summary>A file name that would run a command, or end a quotation, in a careless remote command.</summary>
     private const string Hostile = "it's \"$(touch ran)\" `touch ran`.tar";
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     [Fact]
     public Task Apply_BareMachines_BecomeAVerifiedClusterThatFollowsTheFile() =>
         fresh.WithWorkstationAsync(async workstation =>
         {
-            var cp1 = await workstation.AddAsync("cp1", isBare: true, Cancel);
-            var w1 = await workstation.AddAsync("w1", isBare: true, Cancel);
+            var cp1 = await workstation.AddAsync("cp1", isBare: true, Cancellation);
+            var w1 = await workstation.AddAsync("w1", isBare: true, Cancellation);
             await cp1.BashAsync(
                 "echo 'error: authorized use only' > /etc/banner; echo 'Banner /etc/banner' > /etc/ssh/sshd_config.d/banner.conf; "
                     + "echo 'printf hello; echo noise >&2' > /home/admin/.ssh/rc; systemctl restart ssh"
@@ -36,7 +34,7 @@ public sealed class ApplyTests(FreshNodes fresh)
             await File.WriteAllTextAsync(
                 workstation.PathOf("extra.yaml"),
                 "{apiVersion: v1, kind: Namespace, metadata: {name: extra}}",
-                Cancel
+                Cancellation
             );
             await WriteAsync([cp1, w1], (_, _) => { });
             await SetPasswordAsync("");
@@ -60,11 +58,15 @@ public sealed class ApplyTests(FreshNodes fresh)
                 "namespace",
                 "extra"
             );
-            (await kubectl.RunAsync(Cancel)).EnsureSuccess();
+            (await kubectl.RunAsync(Cancellation)).EnsureSuccess();
             var labels = (await cp1.GetAsync("nodes", "w1"))["metadata"]!["labels"]!;
             Assert.Equal(("batch", "b"), ((string?)labels["example.org/use"], (string?)labels["topology.kubernetes.io/zone"]));
             var recipient = (string)(await cp1.ControlPlaneAsync())["spec"]!["backup"]!["recipients"]![0]!;
-            Assert.Contains(recipient, await File.ReadAllTextAsync(workstation.PathOf("recovery.key"), Cancel), StringComparison.Ordinal);
+            Assert.Contains(
+                recipient,
+                await File.ReadAllTextAsync(workstation.PathOf("recovery.key"), Cancellation),
+                StringComparison.Ordinal
+            );
 
             var generation = await GenerationAsync();
             (await workstation.ApplyAsync()).Says(0, "Nothing was changed.");
@@ -119,7 +121,7 @@ public sealed class ApplyTests(FreshNodes fresh)
                 File.WriteAllTextAsync(
                     workstation.PathOf("config.json"),
                     $$"""{"auths": {"registry.example.org": {"password": "{{password}}"} } }""",
-                    Cancel
+                    Cancellation
                 );
 
             async Task<long> GenerationAsync() => (long)(await cp1.ControlPlaneAsync())["metadata"]!["generation"]!;
@@ -145,8 +147,8 @@ public sealed class ApplyTests(FreshNodes fresh)
     public Task Apply_TheFileGetsAnotherEndpointAndOtherRoles_TheClusterFollows() =>
         fresh.WithWorkstationAsync(async workstation =>
         {
-            var cp1 = await workstation.AddAsync("cp1", isBare: false, Cancel);
-            var w1 = await workstation.AddAsync("w1", isBare: false, Cancel);
+            var cp1 = await workstation.AddAsync("cp1", isBare: false, Cancellation);
+            var w1 = await workstation.AddAsync("w1", isBare: false, Cancellation);
             await workstation.WriteAsync([cp1]);
             (await workstation.ApplyAsync()).Says(0);
 
@@ -157,7 +159,7 @@ public sealed class ApplyTests(FreshNodes fresh)
             });
             (await workstation.ApplyAsync()).Says(0, $"endpoint {cp1.Address}:6443");
             Assert.Null((await cp1.ControlPlaneAsync())["spec"]!["virtualIP"]);
-            var kubeconfig = await File.ReadAllTextAsync(workstation.PathOf("cluster.kubeconfig"), Cancel);
+            var kubeconfig = await File.ReadAllTextAsync(workstation.PathOf("cluster.kubeconfig"), Cancellation);
             Assert.Contains($"https://{cp1.Address}:6443", kubeconfig, StringComparison.Ordinal);
 
             await workstation.WriteAsync([cp1, w1]);
@@ -178,8 +180,8 @@ public sealed class ApplyTests(FreshNodes fresh)
     public Task Apply_HostWithoutPackageSourcesBehindAJumpHost_GetsEverythingFromOneArchive() =>
         fresh.WithWorkstationAsync(async workstation =>
         {
-            var online = await workstation.AddAsync("online", isBare: false, Cancel);
-            var cp1 = await workstation.AddAsync("cp1", isBare: true, Cancel);
+            var online = await workstation.AddAsync("online", isBare: false, Cancellation);
+            var cp1 = await workstation.AddAsync("cp1", isBare: true, Cancellation);
             await cp1.BashAsync("rm -rf /srv/packages /etc/apt/sources.list /var/lib/containerd/*");
             await workstation.WriteAsync([cp1], (_, hosts) =>
             {
@@ -187,21 +189,21 @@ public sealed class ApplyTests(FreshNodes fresh)
                 hosts["cpctl"] = ".";
                 hosts["images"] = new JsonArray("all.tar");
             });
-            await online.CopyInAsync(workstation.FilePath, "/root/cluster.yaml", Cancel);
+            await online.CopyInAsync(workstation.FilePath, "/root/cluster.yaml", Cancellation);
             await online.BashAsync(
                 "cpctl images save --config /root/cluster.yaml /root/all.tar --with /usr/bin/kubelet "
                     + "$(printf -- '--with %s ' /srv/packages/{containerd,containernetworking-plugins,nftables,runc}_*.deb)"
             );
-            await online.CopyOutAsync("/root/all.tar", workstation.PathOf("all.tar"), Cancel);
+            await online.CopyOutAsync("/root/all.tar", workstation.PathOf("all.tar"), Cancellation);
             var tarball = $"cpctl-{fresh.Toolchain.Cpctl!.Version}-linux-amd64.tar.gz";
             await online.BashAsync($"tar -czhf /root/{tarball} -C / usr/bin/cpctl");
-            await online.CopyOutAsync($"/root/{tarball}", workstation.PathOf(tarball), Cancel);
+            await online.CopyOutAsync($"/root/{tarball}", workstation.PathOf(tarball), Cancellation);
 
             // The other machine is also the jump host.
             await File.AppendAllTextAsync(
                 workstation.PathOf("ssh_config"),
                 $"Host {cp1.Address}\n  ProxyJump admin@{online.Address}\n",
-                Cancel
+                Cancellation
             );
 
             (await workstation.ApplyAsync()).Says(0, "packages, containerd, kubelet, bootstrap", "The cluster passed `cpctl verify`.");
@@ -215,24 +217,24 @@ public sealed class ApplyTests(FreshNodes fresh)
     public Task Apply_HostsThatAreNotAsTheyShouldBe_AreExplainedAndTheSameCommandContinues() =>
         fresh.WithWorkstationAsync(async workstation =>
         {
-            var cp1 = await workstation.AddAsync("cp1", isBare: false, Cancel);
-            var w1 = await workstation.AddAsync("w1", isBare: true, Cancel);
+            var cp1 = await workstation.AddAsync("cp1", isBare: false, Cancellation);
+            var w1 = await workstation.AddAsync("w1", isBare: true, Cancellation);
             await workstation.WriteAsync([cp1, w1], (_, hosts) => hosts["images"] = new JsonArray(fresh.Toolchain.CpctlImage!.Path));
 
             await cp1.BashAsync(
                 "cd /etc/ssh; rm ssh_host_*; ssh-keygen -q -t ed25519 -N '' -f ssh_host_ed25519_key; systemctl restart ssh"
             );
             (await workstation.ApplyAsync("--accept-new-host-keys")).Says(3, "the host's key has changed", "no new cluster is created");
-            await workstation.TrustAsync(cp1, Cancel);
+            await workstation.TrustAsync(cp1, Cancellation);
 
             await cp1.BashAsync("sed -i 's/NOPASSWD/PASSWD/' /etc/sudoers.d/admin");
             (await workstation.ApplyAsync()).Says(3, "sudo asks for a password");
             await cp1.BashAsync("sed -i 's/PASSWD/NOPASSWD/' /etc/sudoers.d/admin");
 
-            var id = await w1.ReadFileAsync("/etc/machine-id", Cancel);
-            await w1.WriteFileAsync("/etc/machine-id", await cp1.ReadFileAsync("/etc/machine-id", Cancel), Cancel);
+            var id = await w1.ReadFileAsync("/etc/machine-id", Cancellation);
+            await w1.WriteFileAsync("/etc/machine-id", await cp1.ReadFileAsync("/etc/machine-id", Cancellation), Cancellation);
             (await workstation.ApplyAsync()).Says(3, "have the machine id");
-            await w1.WriteFileAsync("/etc/machine-id", id, Cancel);
+            await w1.WriteFileAsync("/etc/machine-id", id, Cancellation);
 
             await w1.BashAsync("printf %s \"a'\\$(touch /ran)\" > /proc/sys/kernel/hostname");
             (await workstation.ApplyAsync("--dry-run")).Says(3, "a'$(touch /ran) can't be the name of a node");

@@ -15,17 +15,15 @@ public sealed class DayTwoTests(FreshNodes fresh)
 
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(3);
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     [Fact]
     public Task Tutorial_FollowedFromTheWorkstation_EachStepHasItsResult() =>
         fresh.WithWorkstationAsync(async workstation =>
         {
-            var cp1 = await workstation.AddAsync("cp1", isBare: false, Cancel);
-            var cp2 = await workstation.AddAsync("cp2", isBare: false, Cancel);
-            var cp3 = await workstation.AddAsync("cp3", isBare: false, Cancel);
-            var w1 = await workstation.AddAsync("w1", isBare: false, Cancel);
-            var cp4 = await workstation.AddAsync("cp4", isBare: false, Cancel);
+            var cp1 = await workstation.AddAsync("cp1", isBare: false, Cancellation);
+            var cp2 = await workstation.AddAsync("cp2", isBare: false, Cancellation);
+            var cp3 = await workstation.AddAsync("cp3", isBare: false, Cancellation);
+            var w1 = await workstation.AddAsync("w1", isBare: false, Cancellation);
+            var cp4 = await workstation.AddAsync("cp4", isBare: false, Cancellation);
             var kubernetes = fresh.Toolchain.Kubernetes;
             var release = new PatchRelease(fresh.Toolchain, KubernetesRelease.NextPatch(kubernetes.Version), "9.0.0");
             var standIns = new Dictionary<string, string>(StringComparer.Ordinal)
@@ -95,7 +93,7 @@ public sealed class DayTwoTests(FreshNodes fresh)
     private async Task LoseAMachineAsync(GuideReader reader, Node lost, Node[] after)
     {
         await Evidence.KeepAsync(lost);
-        await lost.KillAsync(Cancel);
+        await lost.KillAsync(Cancellation);
         await fresh.RemoveAsync(lost);
         await Eventually.HoldsAsync($"the status shows that {lost.Name} is lost", Limit, async () =>
         {

@@ -39,14 +39,12 @@ public sealed class EveryCommandTests(FreshNodes fresh)
         find / \( -path /proc -o -path /sys \) -prune -o -type f -cnewer /opt/watch-keys -exec grep -lsE '{{RecoveryKey}}' {} + || true
         """;
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     [Fact]
     public Task EveryCommand_FromTheWorkstation_WorksByKubeconfigAndBySsh_AndNoNodeGetsTheRecoveryKey() =>
         fresh.WithWorkstationAsync(async workstation =>
         {
-            var node = await workstation.AddAsync("cp1", isBare: false, Cancel);
-            await node.WriteFileAsync("/opt/watch-keys", Watch, Cancel);
+            var node = await workstation.AddAsync("cp1", isBare: false, Cancellation);
+            await node.WriteFileAsync("/opt/watch-keys", Watch, Cancellation);
             await node.BashAsync("systemd-run --unit=watch-keys bash /opt/watch-keys");
             var tour = new TourRun(workstation);
             await InstallAsync(workstation, tour, node);
@@ -133,8 +131,8 @@ public sealed class EveryCommandTests(FreshNodes fresh)
         await node.KubectlAsync("create configmap kept --from-literal=colour=blue");
 
         var (secretKey, publicKey) = (workstation.PathOf("release.key"), workstation.PathOf("release.pub"));
-        (await new Command("minisign", "-G", "-W", "-s", secretKey, "-p", publicKey).RunAsync(Cancel)).EnsureSuccess();
-        tour.Values["{public-key}"] = (await File.ReadAllLinesAsync(publicKey, Cancel))[^1];
+        (await new Command("minisign", "-G", "-W", "-s", secretKey, "-p", publicKey).RunAsync(Cancellation)).EnsureSuccess();
+        tour.Values["{public-key}"] = (await File.ReadAllLinesAsync(publicKey, Cancellation))[^1];
         tour.Values["{address}"] = node.Address;
         tour.Values["{version}"] = fresh.Toolchain.Kubernetes.Version;
         tour.Values["{kubelet}"] = fresh.Toolchain.Kubernetes.Binary("kubelet");
@@ -168,7 +166,7 @@ public sealed class EveryCommandTests(FreshNodes fresh)
         {
             string[] options = [$"--kubeconfig={kubeconfig}", $"--cache-dir={workstation.PathOf("cache")}", "--namespace=default"];
             return new Command("timeout", ["60", fresh.Toolchain.Kubernetes.Binary("kubectl"), .. line.Split(' '), .. options]).RunAsync(
-                Cancel
+                Cancellation
             );
         }
     }

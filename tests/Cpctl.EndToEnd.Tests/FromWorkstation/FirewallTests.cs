@@ -17,15 +17,13 @@ public sealed class FirewallTests(FreshNodes fresh)
         "sed -i 's/^IPV6=.*/IPV6=no/; s/^IPT_SYSCTL=.*/IPT_SYSCTL=/' /etc/default/ufw; "
         + "ufw logging off; ufw allow 22/tcp; ufw --force enable";
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     [Fact]
     [Trait("Category", "Full")]
     public Task Apply_FirewalldAndUfw_AreOpenedForTheClusterAndStillLimit6443() =>
         fresh.WithWorkstationAsync(async workstation =>
         {
-            var cp1 = await workstation.AddAsync("cp1", isBare: true, Cancel);
-            var w1 = await workstation.AddAsync("w1", isBare: true, Cancel);
+            var cp1 = await workstation.AddAsync("cp1", isBare: true, Cancellation);
+            var w1 = await workstation.AddAsync("w1", isBare: true, Cancellation);
             await cp1.BashAsync($"systemctl mask polkit; {Install} firewalld; systemctl enable --now firewalld; firewall-cmd --state");
             await w1.BashAsync($"{Install} ufw; {EnableUfw}");
             await workstation.WriteAsync([cp1, w1], (_, hosts) => hosts["images"] = new JsonArray(fresh.Toolchain.CpctlImage!.Path));

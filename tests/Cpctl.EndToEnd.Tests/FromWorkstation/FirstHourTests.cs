@@ -27,12 +27,10 @@ public sealed class FirstHourTests(FreshNodes fresh)
 
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(10);
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Guides_OnFiveBareHosts_GiveAClusterThatAnEditUpgrades()
     {
-        var releases = await UpgradeReleases.PrepareAsync(fresh.Toolchain, Log.Progress, Cancel);
+        var releases = await UpgradeReleases.PrepareAsync(fresh.Toolchain, Log.Progress, Cancellation);
         await fresh.WithWorkstationAsync(releases.New, async workstation =>
         {
             var hosts = await Log.Progress.StepAsync("first hour: five hosts and a router", () => FiveHosts.AddAsync(workstation));
@@ -146,9 +144,9 @@ public sealed class FirstHourTests(FreshNodes fresh)
     private async Task<GuideReader> ReaderAsync(SshWorkstation workstation, FiveHosts hosts, string version)
     {
         var folder = Directory.CreateDirectory(workstation.PathOf("package")).FullName;
-        var package = await DevelopmentPackage.WithImageAsync(fresh.Toolchain.Cpctl!, folder, Log.Progress, Cancel);
+        var package = await DevelopmentPackage.WithImageAsync(fresh.Toolchain.Cpctl!, folder, Log.Progress, Cancellation);
         var root = Path.Combine(folder, "root");
-        (await new Command("dpkg-deb", "--extract", package, root).RunAsync(Cancel)).EnsureSuccess();
+        (await new Command("dpkg-deb", "--extract", package, root).RunAsync(Cancellation)).EnsureSuccess();
 
         var standIns = new Dictionary<string, string>(StringComparer.Ordinal)
         {

@@ -29,8 +29,6 @@ internal sealed partial class GuideReader(SshWorkstation workstation, IReadOnlyD
     /// <summary>Further arguments for the commands that begin with a key.</summary>
     public Dictionary<string, string> Additions { get; } = new(StringComparer.Ordinal);
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     /// <summary>Puts cpctl, kubectl, and an ssh that has the workstation's configuration first in the commands' PATH.</summary>
     /// <param name="change">Changes the settings for nodes in containers, which <c>cpctl config init</c> gets as its patch.</param>
     public async Task InstallAsync(string cpctl, Toolchain toolchain, Action<JsonObject>? change = null)
@@ -39,7 +37,11 @@ internal sealed partial class GuideReader(SshWorkstation workstation, IReadOnlyD
         File.CreateSymbolicLink(Path.Combine(bin, "cpctl"), cpctl);
         File.CreateSymbolicLink(Path.Combine(bin, "kubectl"), toolchain.Kubernetes.Binary("kubectl"));
         var (ssh, path) = (Path.Combine(bin, "ssh"), Environment.GetEnvironmentVariable("PATH"));
-        await File.WriteAllTextAsync(ssh, $"#!/bin/sh\nPATH='{path}'\nexec ssh -F '{workstation.PathOf("ssh_config")}' \"$@\"\n", Cancel);
+        await File.WriteAllTextAsync(
+            ssh,
+            $"#!/bin/sh\nPATH='{path}'\nexec ssh -F '{workstation.PathOf("ssh_config")}' \"$@\"\n",
+            Cancellation
+        );
         File.SetUnixFileMode(ssh, UnixFileMode.UserRead | UnixFileMode.UserExecute);
         workstation.Variables["PATH"] = $"{bin}:{path}";
 
@@ -50,7 +52,7 @@ internal sealed partial class GuideReader(SshWorkstation workstation, IReadOnlyD
             spec.Remove(name);
         spec["rollout"] = new JsonObject { ["minReadySeconds"] = 1 };
         change?.Invoke(spec);
-        await File.WriteAllTextAsync(workstation.PathOf(Patch), ControlPlaneFile.Text(patch), Cancel);
+        await File.WriteAllTextAsync(workstation.PathOf(Patch), ControlPlaneFile.Text(patch), Cancellation);
     }
 
     /// <summary>Does what a section says, and asserts the exit code of each command.</summary>
@@ -72,7 +74,7 @@ internal sealed partial class GuideReader(SshWorkstation workstation, IReadOnlyD
             }
             else if (kind == "yaml")
             {
-                var file = await File.ReadAllTextAsync(workstation.FilePath, Cancel);
+                var file = await File.ReadAllTextAsync(workstation.FilePath, Cancellation);
                 Log.Progress.Say($"guide: cluster.yaml is\n{file}");
                 Assert.All(Lines(text), line => Assert.Contains(line, Lines(file)));
             }
@@ -97,9 +99,9 @@ internal sealed partial class GuideReader(SshWorkstation workstation, IReadOnlyD
     /// <summary>Changes cluster.yaml by a diff, whose lines begin with a space, + or -.</summary>
     public async Task EditAsync(string diff)
     {
-        var (file, before, after) = (await File.ReadAllTextAsync(workstation.FilePath, Cancel), Without('+'), Without('-'));
+        var (file, before, after) = (await File.ReadAllTextAsync(workstation.FilePath, Cancellation), Without('+'), Without('-'));
         Assert.Contains(before, file, StringComparison.Ordinal);
-        await File.WriteAllTextAsync(workstation.FilePath, file.Replace(before, after, StringComparison.Ordinal), Cancel);
+        await File.WriteAllTextAsync(workstation.FilePath, file.Replace(before, after, StringComparison.Ordinal), Cancellation);
 
         string Without(char mark) => string.Concat(Lines(diff).Where(line => line[0] != mark).Select(line => $"{line[1..]}\n"));
     }
@@ -140,7 +142,7 @@ internal sealed partial class GuideReader(SshWorkstation workstation, IReadOnlyD
     /// <summary>Returns the code blocks of a page by their section's heading. The page's title heads the first section.</summary>
     private static async Task<ILookup<string, Match>> BlocksAsync(string page)
     {
-        var text = await File.ReadAllTextAsync(Path.Combine(DevPaths.Repository, "docs", page), Cancel);
+        var text = await File.ReadAllTextAsync(Path.Combine(DevPaths.Repository, "docs", page), Cancellation);
         return text.Split("\n## ")
             .SelectMany(section => Block().Matches(section).Select(block => (Heading: Lines(section)[0].TrimStart('#', ' '), Block: block)))
             .ToLookup(one => one.Heading, one => one.Block, StringComparer.Ordinal);
@@ -164,7 +166,7 @@ internal sealed partial class GuideReader(SshWorkstation workstation, IReadOnlyD
             WorkingDirectory = Path.GetDirectoryName(workstation.FilePath),
             Environment = workstation.Variables,
             OnLine = printed => Log.Progress.Say($"guide | {printed}"),
-        }.RunAsync(Cancel);
+        }.RunAsync(Cancellation);
     }
 
     [GeneratedRegex(@"^```(?<kind>\w*)\n(?<text>(.*\n)*?)```$", RegexOptions.Multiline | RegexOptions.ExplicitCapture, 5000)]

@@ -14,15 +14,13 @@ namespace Cpctl.EndToEnd.Tests.FromWorkstation;
 [Trait("Category", "Full")]
 public sealed class RecoverTests(FreshNodes fresh)
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     [Fact]
     public Task Recover_OneTwoAndThreeMachinesDestroyed_EndsWithAllNodesServing() =>
         fresh.WithWorkstationAsync(async workstation =>
         {
             var nodes = new Node[3];
             foreach (var index in Enumerable.Range(0, nodes.Length))
-                nodes[index] = await workstation.AddAsync($"cp{index + 1}", isBare: false, Cancel);
+                nodes[index] = await workstation.AddAsync($"cp{index + 1}", isBare: false, Cancellation);
             await workstation.WriteAsync(nodes);
             await TimeAsync("three machines installed", () => workstation.ApplyAsync());
             await nodes[0].KubectlAsync("create configmap before --from-literal a=b");
@@ -55,7 +53,7 @@ public sealed class RecoverTests(FreshNodes fresh)
                 foreach (var index in indexes)
                     await fresh.RemoveAsync(nodes[index]);
                 foreach (var index in indexes)
-                    nodes[index] = await workstation.AddAsync(nodes[index].Name, isBare: false, Cancel);
+                    nodes[index] = await workstation.AddAsync(nodes[index].Name, isBare: false, Cancellation);
             }
 
             async Task TimeAsync(string what, Func<Task<CommandResult>> command)
@@ -72,19 +70,19 @@ public sealed class RecoverTests(FreshNodes fresh)
     public Task Recover_TheLastDiskIsOlderThanABackup_ArchivesItAndRestores() =>
         fresh.WithWorkstationAsync(async workstation =>
         {
-            var cp1 = await workstation.AddAsync("cp1", isBare: false, Cancel);
-            var cp2 = await workstation.AddAsync("cp2", isBare: false, Cancel);
-            var cp3 = await workstation.AddAsync("cp3", isBare: false, Cancel);
+            var cp1 = await workstation.AddAsync("cp1", isBare: false, Cancellation);
+            var cp2 = await workstation.AddAsync("cp2", isBare: false, Cancellation);
+            var cp3 = await workstation.AddAsync("cp3", isBare: false, Cancellation);
             await workstation.WriteAsync([cp1, cp2, cp3]);
             (await workstation.ApplyAsync()).Says(0);
             var stale = await Members.Members.LeaderAsync([cp1, cp2, cp3]) == cp3 ? cp2 : cp3;
-            await stale.KillAsync(Cancel);
+            await stale.KillAsync(Cancellation);
             await cp1.KubectlAsync($"--server https://{cp1.Address}:6443 create configmap later");
             (await workstation.CpctlAsync("backup", "create", "-o", "b.tar.age", "--host", $"admin@{cp1.Address}")).Says(0);
             foreach (var lost in new[] { cp1, cp2, cp3 }.Except([stale]))
                 await fresh.RemoveAsync(lost);
-            await stale.StartAsync(Cancel);
-            await stale.WaitForContainerdAsync(Cancel);
+            await stale.StartAsync(Cancellation);
+            await stale.WaitForContainerdAsync(Cancellation);
             await workstation.WriteAsync([stale]);
 
             var recovered = await workstation.RecoverAsync("--yes", "--backup", "b.tar.age");
@@ -98,9 +96,9 @@ public sealed class RecoverTests(FreshNodes fresh)
     public Task Recover_TheConnectionDropsInEachStep_TheSameCommandContinues() =>
         fresh.WithWorkstationAsync(async workstation =>
         {
-            var cp1 = await workstation.AddAsync("cp1", isBare: false, Cancel);
-            var cp2 = await workstation.AddAsync("cp2", isBare: false, Cancel);
-            var cp3 = await workstation.AddAsync("cp3", isBare: false, Cancel);
+            var cp1 = await workstation.AddAsync("cp1", isBare: false, Cancellation);
+            var cp2 = await workstation.AddAsync("cp2", isBare: false, Cancellation);
+            var cp3 = await workstation.AddAsync("cp3", isBare: false, Cancellation);
             await workstation.WriteAsync([cp1, cp2, cp3]);
             (await workstation.ApplyAsync()).Says(0);
             await cp1.KubectlAsync("create configmap before");
@@ -119,7 +117,7 @@ public sealed class RecoverTests(FreshNodes fresh)
             async Task<Node> DestroyAsync(Node node)
             {
                 await fresh.RemoveAsync(node);
-                return await workstation.AddAsync(node.Name, isBare: false, Cancel);
+                return await workstation.AddAsync(node.Name, isBare: false, Cancellation);
             }
 
             async Task DropAsync(Node node, string step) =>
@@ -141,8 +139,8 @@ public sealed class RecoverTests(FreshNodes fresh)
     public Task Recover_FromAHostsFolderAndFromTheFilesBucket_BringsBackTheLastMomentAndAllWorkers() =>
         fresh.WithWorkstationAsync(async workstation =>
         {
-            var cp1 = await workstation.AddAsync("cp1", isBare: false, Cancel);
-            var w1 = await workstation.AddAsync("w1", isBare: false, Cancel);
+            var cp1 = await workstation.AddAsync("cp1", isBare: false, Cancellation);
+            var w1 = await workstation.AddAsync("w1", isBare: false, Cancellation);
             await workstation.WriteAsync([cp1]);
             (await workstation.ApplyAsync()).Says(0);
             await cp1.KubectlAsync("create configmap early");
@@ -159,11 +157,15 @@ public sealed class RecoverTests(FreshNodes fresh)
             using var bucket = await BackupBucket.StartAsync(cp1);
             var backup = (await cp1.ControlPlaneAsync())["spec"]!["backup"]!.DeepClone();
             await workstation.WriteAsync([cp1, w1], (spec, _) => spec["backup"] = backup);
-            await File.WriteAllTextAsync(workstation.PathOf("recovery.key"), await cp1.ReadFileAsync(BackupBucket.Key, Cancel), Cancel);
+            await File.WriteAllTextAsync(
+                workstation.PathOf("recovery.key"),
+                await cp1.ReadFileAsync(BackupBucket.Key, Cancellation),
+                Cancellation
+            );
             await cp1.KubectlAsync("create configmap last");
             await BackupBucket.LoggedAsync(cp1, "created", "last");
             await fresh.RemoveAsync(cp1);
-            cp1 = await workstation.AddAsync("cp1", isBare: false, Cancel);
+            cp1 = await workstation.AddAsync("cp1", isBare: false, Cancellation);
 
             workstation.Variables["AWS_ACCESS_KEY_ID"] = S3Server.AccessKey;
             workstation.Variables["AWS_SECRET_ACCESS_KEY"] = S3Server.Secret;

@@ -20,14 +20,12 @@ public sealed class RunnerTests(SharedCluster cluster) : IAsyncLifetime
     private readonly DirectoryInfo _folder = TemporaryFolder.Create();
     private string _cpctl = "";
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     private Node Node => cluster.Nodes[0];
 
     public async ValueTask InitializeAsync()
     {
-        _cpctl = (await CpctlBinary.FindAsync(Log.Progress, Cancel)).Path;
-        await Node.CopyOutAsync("/etc/kubernetes/admin.conf", PathOf("admin.conf"), Cancel);
+        _cpctl = (await CpctlBinary.FindAsync(Log.Progress, Cancellation)).Path;
+        await Node.CopyOutAsync("/etc/kubernetes/admin.conf", PathOf("admin.conf"), Cancellation);
     }
 
     public ValueTask DisposeAsync()
@@ -81,7 +79,7 @@ public sealed class RunnerTests(SharedCluster cluster) : IAsyncLifetime
     private string PathOf(string name) => Path.Combine(_folder.FullName, name);
 
     private Task<CommandResult> RunAsync(string line) =>
-        new Command(_cpctl, line.Split(' ')) { WorkingDirectory = _folder.FullName }.RunAsync(Cancel);
+        new Command(_cpctl, line.Split(' ')) { WorkingDirectory = _folder.FullName }.RunAsync(Cancellation);
 
     private async Task<WatchTerminal> RestoreInTerminalAsync(string name)
     {

@@ -23,8 +23,6 @@ internal sealed class TourRun(SshWorkstation workstation)
             .All.Where(step => !_begun.Contains((step, false)) || (step.HasBothWays && !_begun.Contains((step, true))))
             .Select(step => step.Line);
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     /// <summary>Records a failure of the check, and lets the test continue.</summary>
     public async Task CheckAsync(string what, Func<Task> check)
     {
@@ -32,7 +30,7 @@ internal sealed class TourRun(SshWorkstation workstation)
         {
             await Log.Progress.StepAsync(what, check);
         }
-        catch (Exception e) when (!Cancel.IsCancellationRequested)
+        catch (Exception e) when (!Cancellation.IsCancellationRequested)
         {
             _failures.Enqueue($"{what}: {e.Message}");
         }
@@ -49,7 +47,7 @@ internal sealed class TourRun(SshWorkstation workstation)
     public Task RunAllAsync(IEnumerable<TourStep> steps, bool overSsh)
     {
         var (limit, late) = (TimeSpan.FromSeconds(75), 0);
-        var options = new ParallelOptions { MaxDegreeOfParallelism = 3, CancellationToken = Cancel };
+        var options = new ParallelOptions { MaxDegreeOfParallelism = 3, CancellationToken = Cancellation };
         return Parallel.ForEachAsync(steps, options, async (step, _) =>
         {
             var started = TimeProvider.System.GetTimestamp();
@@ -87,11 +85,11 @@ internal sealed class TourRun(SshWorkstation workstation)
                     if (line.StartsWith(step.Says, StringComparison.Ordinal))
                         ready.TrySetResult(line);
                 },
-            }.RunAsync(Cancel);
+            }.RunAsync(Cancellation);
             if (use is not null && await Task.WhenAny(ready.Task, running) == ready.Task)
             {
                 await CheckAsync($"while {name} serves", async () => await use(await ready.Task));
-                await new Command("sh", "-c", """kill "$(cat "$0")" """, process).RunAsync(Cancel);
+                await new Command("sh", "-c", """kill "$(cat "$0")" """, process).RunAsync(Cancellation);
             }
 
             var result = await running;

@@ -7,10 +7,8 @@ namespace Cpctl.EndToEnd.Tests.FromWorkstation;
 /// <summary>The workstation's commands, with the checks that their tests share.</summary>
 internal static class WorkstationCommands
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     public static Task<CommandResult> CpctlAsync(this SshWorkstation workstation, params string[] arguments) =>
-        workstation.RunAsync(arguments, onLine: null, Cancel);
+        workstation.RunAsync(arguments, onLine: null, Cancellation);
 
     public static Task<CommandResult> ApplyAsync(this SshWorkstation workstation, params string[] options) =>
         workstation.CpctlAsync(["apply", "-f", "cluster.yaml", .. options]);
@@ -32,7 +30,7 @@ internal static class WorkstationCommands
                 if (line.Contains($"{node.Address}: {step}", StringComparison.Ordinal))
                     drop ??= node.BashAsync("kill $(ps -u admin -o pid=,comm= | awk '$2 == \"sshd\" {print $1}')");
             },
-            Cancel
+            Cancellation
         );
         await (drop ?? throw new InvalidOperationException($"{command[0]} did not reach {step} on {node.Name}: {result.Error}"));
         return result;

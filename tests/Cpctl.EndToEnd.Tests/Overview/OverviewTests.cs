@@ -21,16 +21,14 @@ public sealed class OverviewTests(FreshNodes fresh)
 
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(4);
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     [Fact]
     public Task Views_OfOneNode_FollowARolloutKeepTextAsTextAndSurviveTheApi() => fresh.WithNodeAsync("cp1", async node =>
         {
-            await fresh.VirtualAddressInstaller.BootstrapAsync(node, cancellationToken: Cancel);
+            await fresh.VirtualAddressInstaller.BootstrapAsync(node, cancellationToken: Cancellation);
             await using var browser = await OverviewBrowser.StartAsync(fresh.Toolchain, node);
             var (lines, page) = (new ConcurrentQueue<string>(), await browser.NewPageAsync());
             using var serving = new CancellationTokenSource();
-            _ = browser.Start(browser.Cpctl(lines.Enqueue, "status", "--watch"), Cancel);
+            _ = browser.Start(browser.Cpctl(lines.Enqueue, "status", "--watch"), Cancellation);
             await page.GotoAsync(await browser.ServeAsync(serving.Token));
             await Expect(page.Locator("h1")).ToContainTextAsync("is healthy");
 
@@ -57,10 +55,10 @@ public sealed class OverviewTests(FreshNodes fresh)
                 await terminal.ShowsAsync("before", "exit 0");
             }
 
-            await browser.Cpctl(null, "support", "-o", browser.PathOf("support.tar.gz")).RunAsync(Cancel);
+            await browser.Cpctl(null, "support", "-o", browser.PathOf("support.tar.gz")).RunAsync(Cancellation);
             (
                 await new Command("tar", "-xf", browser.PathOf("support.tar.gz"), "-C", browser.PathOf(""), "overview.html").RunAsync(
-                    Cancel
+                    Cancellation
                 )
             ).EnsureSuccess();
             var saved = await browser.NewPageAsync();
@@ -95,13 +93,13 @@ public sealed class OverviewTests(FreshNodes fresh)
         fresh.WithNodesAsync(["cp1", "cp2", "cp3", "w1"], async nodes =>
         {
             var first = nodes[0];
-            await fresh.VirtualAddressInstaller.BootstrapAsync(first, cancellationToken: Cancel);
-            await fresh.VirtualAddressInstaller.JoinAsync(first, nodes[1..3], cancellationToken: Cancel);
-            await fresh.VirtualAddressInstaller.JoinAsync(first, nodes[3..], worker: true, Cancel);
+            await fresh.VirtualAddressInstaller.BootstrapAsync(first, cancellationToken: Cancellation);
+            await fresh.VirtualAddressInstaller.JoinAsync(first, nodes[1..3], cancellationToken: Cancellation);
+            await fresh.VirtualAddressInstaller.JoinAsync(first, nodes[3..], worker: true, Cancellation);
             using var bucket = await Recovery.BackupBucket.StartAsync(first);
             await using var browser = await OverviewBrowser.StartAsync(fresh.Toolchain, first);
             var page = await browser.NewPageAsync();
-            await page.GotoAsync(await browser.ServeAsync(Cancel));
+            await page.GotoAsync(await browser.ServeAsync(Cancellation));
 
             await RollOutAsync(first, page);
             await Expect(page.Locator("#timeline .mark[title^='revision 2']")).ToHaveCountAsync(2);
@@ -116,7 +114,7 @@ public sealed class OverviewTests(FreshNodes fresh)
             Log.Progress.Say(await first.BashAsync($"cp {Recovery.BackupBucket.Key} recovery.key; {copied} --dry-run"));
             Assert.Contains(" --at 20", copied, StringComparison.Ordinal);
 
-            await nodes[2].KillAsync(Cancel);
+            await nodes[2].KillAsync(Cancellation);
             await TimeAsync("a killed node, until the status names it", () =>
                 first.KubectlAsync(
                     "wait controlplane/cluster --timeout=4m --for=jsonpath='{.status.etcd.members[?(@.name==\"cp3\")].healthy}'=false"
@@ -141,11 +139,11 @@ public sealed class OverviewTests(FreshNodes fresh)
     [Trait("Category", "Full")]
     public Task Page_OfAThousandWorkersInSeveralTabs_HasOneWatchForEachKind() => fresh.WithNodeAsync("cp1", async node =>
         {
-            await fresh.VirtualAddressInstaller.BootstrapAsync(node, cancellationToken: Cancel);
+            await fresh.VirtualAddressInstaller.BootstrapAsync(node, cancellationToken: Cancellation);
             await node.WriteFileAsync(
                 "/root/workers.yaml",
                 string.Join("\n---\n", Enumerable.Range(0, 1000).Select(number => Worker($"w{number}", number))),
-                Cancel
+                Cancellation
             );
             await node.KubectlAsync("create -f /root/workers.yaml");
             await using var browser = await OverviewBrowser.StartAsync(fresh.Toolchain, node);
@@ -158,7 +156,7 @@ public sealed class OverviewTests(FreshNodes fresh)
                 await page.GotoAsync("about:blank");
             }
 
-            await OpenAsync(Cancel);
+            await OpenAsync(Cancellation);
             for (var number = 0; number < 3; number++)
             {
                 var tab = await browser.NewPageAsync();
@@ -203,7 +201,7 @@ public sealed class OverviewTests(FreshNodes fresh)
     {
         await new ControlPlaneEdit(node).PatchAsync(
             JsonNode.Parse("""{"scheduler": {"extraArgs": {"v": "3"}, "extraEnv": {"PLAIN": "not-for-the-page"}}}""")!.AsObject(),
-            Cancel
+            Cancellation
         );
         await TimeAsync("a rollout", () => Expect(page.Locator("#work")).ToContainTextAsync("Rollout"));
     }

@@ -10,8 +10,6 @@ namespace Cpctl.KubeClient.Tests.Proxies;
 [Trait("Category", "Unit")]
 public sealed class ProxySelectorTests
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     [Theory]
     [InlineData("", "https://example.org", false)]
     [InlineData("", "https://localhost:6443", true)]
@@ -76,13 +74,13 @@ public sealed class ProxySelectorTests
         var address = $"http://me:hunter%402@{proxy.LocalEndpoint}";
         using var http = new HttpClient(Rules($"HTTPS_PROXY={address}", $"HTTP_PROXY={address}").Apply(new SocketsHttpHandler()));
 
-        var sent = http.GetAsync(new Uri($"{scheme}://server.invalid/"), Cancel);
-        using var connection = await proxy.AcceptTcpClientAsync(Cancel);
+        var sent = http.GetAsync(new Uri($"{scheme}://server.invalid/"), Cancellation);
+        using var connection = await proxy.AcceptTcpClientAsync(Cancellation);
         using var reader = new StreamReader(connection.GetStream());
         var head = new List<string>();
-        while (await reader.ReadLineAsync(Cancel) is { Length: > 0 } line)
+        while (await reader.ReadLineAsync(Cancellation) is { Length: > 0 } line)
             head.Add(line);
-        await connection.GetStream().WriteAsync(Encoding.ASCII.GetBytes($"HTTP/1.1 {status} X\r\nContent-Length: 0\r\n\r\n"), Cancel);
+        await connection.GetStream().WriteAsync(Encoding.ASCII.GetBytes($"HTTP/1.1 {status} X\r\nContent-Length: 0\r\n\r\n"), Cancellation);
 
         var error = await Assert.ThrowsAsync<HttpRequestException>(() => sent);
         Assert.Contains($"Proxy-Authorization: Basic {Convert.ToBase64String("me:hunter@2"u8)}", head);

@@ -19,8 +19,6 @@ public sealed class ContainerdContentClientTests : IAsyncLifetime
         _content = new ContainerdContentClient(_temp.At("containerd.sock"), TimeProvider.System);
     }
 
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
-
     public async ValueTask InitializeAsync() => await _runtime.StartAsync();
 
     public async ValueTask DisposeAsync()
@@ -42,7 +40,7 @@ public sealed class ContainerdContentClientTests : IAsyncLifetime
         });
 
         using var content = new MemoryStream();
-        await _content.ReadAsync(await _content.TargetAsync("one", Token), content, Token);
+        await _content.ReadAsync(await _content.TargetAsync("one", Cancellation), content, Cancellation);
 
         Assert.Equal("content of sha256:one"u8, content.ToArray());
     }
@@ -52,7 +50,7 @@ public sealed class ContainerdContentClientTests : IAsyncLifetime
     {
         _runtime.On("containerd.services.content.v1.Content/Read", ReadContentRequest.Parser, _ => null);
 
-        var refusal = await Assert.ThrowsAsync<ImageContentException>(() => _content.ReadAsync("sha256:1", Stream.Null, Token));
+        var refusal = await Assert.ThrowsAsync<ImageContentException>(() => _content.ReadAsync("sha256:1", Stream.Null, Cancellation));
 
         Assert.Contains("discard_unpacked_layers", refusal.Message, StringComparison.Ordinal);
     }

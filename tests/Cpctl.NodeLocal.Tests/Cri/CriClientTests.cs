@@ -17,8 +17,6 @@ public sealed class CriClientTests : IAsyncLifetime
         _client = new CriClient(_temp.At("containerd.sock"), TimeProvider.System);
     }
 
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
-
     public async ValueTask InitializeAsync() => await _runtime.StartAsync();
 
     public async ValueTask DisposeAsync()
@@ -41,7 +39,7 @@ public sealed class CriClientTests : IAsyncLifetime
             RuntimeApiVersion = "v1",
         });
 
-        Assert.Equal(new CriVersion("containerd", "1.6.20", "v1"), await _client.VersionAsync(Token));
+        Assert.Equal(new CriVersion("containerd", "1.6.20", "v1"), await _client.VersionAsync(Cancellation));
     }
 
     [Fact]
@@ -64,7 +62,7 @@ public sealed class CriClientTests : IAsyncLifetime
         });
 
         var container = Assert.Single(
-            await _client.ListContainersAsync("s1", new Dictionary<string, string>(StringComparer.Ordinal) { ["a"] = "b" }, Token)
+            await _client.ListContainersAsync("s1", new Dictionary<string, string>(StringComparer.Ordinal) { ["a"] = "b" }, Cancellation)
         );
 
         Assert.Equal(("s1", "b"), (asked!.Filter.PodSandboxId, asked.Filter.LabelSelector["a"]));
@@ -87,7 +85,7 @@ public sealed class CriClientTests : IAsyncLifetime
             },
         });
 
-        var status = await _client.TryGetContainerAsync("c1", Token);
+        var status = await _client.TryGetContainerAsync("c1", Cancellation);
 
         Assert.Equal((CriContainerState.Running, "/var/log/pods/x/0.log"), (status!.State, status.LogPath));
         Assert.Equal(DateTimeOffset.UnixEpoch.AddSeconds(1), status.StartedAt);
@@ -102,10 +100,10 @@ public sealed class CriClientTests : IAsyncLifetime
         _runtime.On("runtime.v1.RuntimeService/RemovePodSandbox", RemovePodSandboxRequest.Parser, _ => null);
         _runtime.On("runtime.v1.ImageService/ImageStatus", ImageStatusRequest.Parser, _ => new ImageStatusResponse());
 
-        Assert.Null(await _client.TryGetContainerAsync("c1", Token));
-        await _client.StopContainerAsync("c1", TimeSpan.FromSeconds(1), Token);
-        await _client.RemoveSandboxAsync("s1", Token);
-        Assert.Null(await _client.TryGetImageAsync("pause", Token));
+        Assert.Null(await _client.TryGetContainerAsync("c1", Cancellation));
+        await _client.StopContainerAsync("c1", TimeSpan.FromSeconds(1), Cancellation);
+        await _client.RemoveSandboxAsync("s1", Cancellation);
+        Assert.Null(await _client.TryGetImageAsync("pause", Cancellation));
     }
 
     [Theory]
@@ -121,7 +119,7 @@ public sealed class CriClientTests : IAsyncLifetime
             return new StopContainerResponse();
         });
 
-        await _client.StopContainerAsync("c1", TimeSpan.FromMilliseconds(milliseconds), Token);
+        await _client.StopContainerAsync("c1", TimeSpan.FromMilliseconds(milliseconds), Cancellation);
 
         Assert.Equal(seconds, asked);
     }
@@ -133,7 +131,7 @@ public sealed class CriClientTests : IAsyncLifetime
     {
         (_runtime.RefusalsAtStart, _runtime.Refusal) = (1, refusal);
 
-        var failure = await Record.ExceptionAsync(() => _client.StopContainerAsync("c1", TimeSpan.Zero, Token));
+        var failure = await Record.ExceptionAsync(() => _client.StopContainerAsync("c1", TimeSpan.Zero, Cancellation));
 
         Assert.Equal((fails, fails), (failure is not null, failure is CriException));
     }
@@ -153,12 +151,12 @@ public sealed class CriClientTests : IAsyncLifetime
             await _client.PullImageAsync(
                 "registry.example.org/etcd:3",
                 new RegistryCredentials { Username = "team", Password = "secret" },
-                Token
+                Cancellation
             )
         );
         Assert.Equal(("registry.example.org/etcd:3", "team", "secret"), (asked!.Image.Image, asked.Auth.Username, asked.Auth.Password));
 
-        await _client.PullImageAsync("registry.example.org/etcd:3", credentials: null, Token);
+        await _client.PullImageAsync("registry.example.org/etcd:3", credentials: null, Cancellation);
         Assert.Null(asked.Auth);
     }
 
@@ -174,7 +172,7 @@ public sealed class CriClientTests : IAsyncLifetime
             Info = { [request.Verbose ? key : ""] = text },
         });
 
-        Assert.Equal(expected, (await _client.SettingsAsync(Token)).SandboxImage);
+        Assert.Equal(expected, (await _client.SettingsAsync(Cancellation)).SandboxImage);
     }
 
     [Theory]
@@ -188,7 +186,7 @@ public sealed class CriClientTests : IAsyncLifetime
             Info = { ["info"] = $$"""{"image": "alias/pause:1", "runtimeSpec": {"annotations": {{annotations}} } }""" },
         });
 
-        Assert.Equal(expected, (await _client.TryGetSandboxAsync("s1", Token))?.Image);
+        Assert.Equal(expected, (await _client.TryGetSandboxAsync("s1", Cancellation))?.Image);
     }
 
     [Theory]
@@ -245,7 +243,7 @@ public sealed class CriClientTests : IAsyncLifetime
     {
         using var client = new CriClient(_temp.At("nothing.sock"), TimeProvider.System);
 
-        var error = await Assert.ThrowsAsync<CriException>(() => client.ListImagesAsync(Token));
+        var error = await Assert.ThrowsAsync<CriException>(() => client.ListImagesAsync(Cancellation));
 
         Assert.True(error.IsUnreachable);
         Assert.Contains("nothing.sock", error.Message);
@@ -274,7 +272,7 @@ public sealed class CriClientTests : IAsyncLifetime
     private Task<ReportedRuntimeConfig> SettingsOfAsync(string config)
     {
         _runtime.On("runtime.v1.RuntimeService/Status", StatusRequest.Parser, _ => new StatusResponse { Info = { ["config"] = config } });
-        return _client.SettingsAsync(Token);
+        return _client.SettingsAsync(Cancellation);
     }
 
     /// <summary>Lists images with one retry, because a call that used the old connection before its end was noticed fails once.</summary>
@@ -282,11 +280,11 @@ public sealed class CriClientTests : IAsyncLifetime
     {
         try
         {
-            return await client.ListImagesAsync(Token);
+            return await client.ListImagesAsync(Cancellation);
         }
         catch (CriException e) when (e.IsUnreachable)
         {
-            return await client.ListImagesAsync(Token);
+            return await client.ListImagesAsync(Cancellation);
         }
     }
 }

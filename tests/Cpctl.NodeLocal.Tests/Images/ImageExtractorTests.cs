@@ -20,8 +20,6 @@ public sealed class ImageExtractorTests : IImageContentReader, IDisposable
 
     private string Taken => _temp.At("kubelets/v1/kubelet");
 
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
-
     public void Dispose() => _temp.Dispose();
 
     Task<string> IImageContentReader.TargetAsync(string name, CancellationToken cancellationToken) => Task.FromResult(_target);
@@ -55,7 +53,10 @@ public sealed class ImageExtractorTests : IImageContentReader, IDisposable
         else
         {
             await TakeAsync();
-            Assert.Equal((expected, FileModes.PublicDirectory), (await File.ReadAllTextAsync(Taken, Token), File.GetUnixFileMode(Taken)));
+            Assert.Equal(
+                (expected, FileModes.PublicDirectory),
+                (await File.ReadAllTextAsync(Taken, Cancellation), File.GetUnixFileMode(Taken))
+            );
         }
 
         Assert.True(Directory.GetFiles(Path.GetDirectoryName(Taken)!).Length <= 1, "a layer is left");
@@ -74,13 +75,13 @@ public sealed class ImageExtractorTests : IImageContentReader, IDisposable
                     : new CompressionStream(packed, leaveOpen: true)
         )
         {
-            await pack.WriteAsync(Layer("usr/bin/kubelet=one"), Token);
+            await pack.WriteAsync(Layer("usr/bin/kubelet=one"), Cancellation);
         }
 
         _target = Manifest([Keep(packed.ToArray())]);
         await TakeAsync();
 
-        Assert.Equal("one", await File.ReadAllTextAsync(Taken, Token));
+        Assert.Equal("one", await File.ReadAllTextAsync(Taken, Cancellation));
     }
 
     [Fact]
@@ -89,7 +90,7 @@ public sealed class ImageExtractorTests : IImageContentReader, IDisposable
         var (own, other) = (Manifest([Keep(Layer("usr/bin/kubelet=own"))]), Manifest([Keep(Layer("usr/bin/kubelet=other"))]));
         _target = Index(("arm64", other), ("amd64", own));
         await TakeAsync();
-        Assert.Equal("own", await File.ReadAllTextAsync(Taken, Token));
+        Assert.Equal("own", await File.ReadAllTextAsync(Taken, Cancellation));
 
         _target = Index(("arm64", other));
         Assert.Contains("architecture amd64", await RefusalAsync(), StringComparison.Ordinal);
@@ -118,7 +119,7 @@ public sealed class ImageExtractorTests : IImageContentReader, IDisposable
         await Assert.ThrowsAsync<ImageContentException>(TakeAsync);
     }
 
-    private Task TakeAsync() => new ImageExtractor(this, "amd64").TakeAsync("image", Places, Taken, Token);
+    private Task TakeAsync() => new ImageExtractor(this, "amd64").TakeAsync("image", Places, Taken, Cancellation);
 
     private async Task<string> RefusalAsync() => (await Assert.ThrowsAsync<ImageContentException>(TakeAsync)).Message;
 

@@ -13,8 +13,6 @@ internal sealed class AdmittingCluster : IDisposable
 
     internal FakeKubernetes Api { get; } = new();
 
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
-
     public void Dispose() => Node.Dispose();
 
     /// <summary>Makes the fake API record this user and these groups in new certificate requests, as a real one does.</summary>
@@ -30,12 +28,12 @@ internal sealed class AdmittingCluster : IDisposable
     internal async Task<ObjectKey> ArrangeAsync(JoinCase join, long? latestRevision = 7)
     {
         PutControlPlane(latestRevision);
-        await Api.CreateAsync(ResourceTypes.Secrets, join.TokenSecret!, Token);
+        await Api.CreateAsync(ResourceTypes.Secrets, join.TokenSecret!, Cancellation);
         return await SubmitAsync(join.Request);
     }
 
     internal async Task<ObjectKey> SubmitAsync(CertificateSigningRequest request) =>
-        ObjectKey.Of(await Api.CreateAsync(ResourceTypes.CertificateSigningRequests, request, Token));
+        ObjectKey.Of(await Api.CreateAsync(ResourceTypes.CertificateSigningRequests, request, Cancellation));
 
     internal void PutControlPlane(long? latestRevision = 7)
     {
@@ -68,7 +66,7 @@ internal sealed class AdmittingCluster : IDisposable
     internal async Task<ReconcileResult> ReconcileAsync(ObjectKey key)
     {
         using var controller = Controller();
-        return await controller.ReconcileAsync(key, Token);
+        return await controller.ReconcileAsync(key, Cancellation);
     }
 
     internal CertificateSigningRequestStatus? StatusOf(ObjectKey key) =>

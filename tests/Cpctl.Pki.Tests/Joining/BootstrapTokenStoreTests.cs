@@ -14,16 +14,14 @@ public sealed class BootstrapTokenStoreTests
 
     public BootstrapTokenStoreTests() => _sut = new BootstrapTokenStore(_api, _time);
 
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
-
     [Theory]
     [InlineData(NodeRole.ControlPlane, 1, true)]
     [InlineData(NodeRole.Worker, 24, false)]
     public async Task Create_ThenList_ShowsRoleExpiryAndUseButNoSecret(NodeRole role, int hours, bool singleUse)
     {
-        var token = await _sut.CreateAsync(role, null, "for the lab", Token);
+        var token = await _sut.CreateAsync(role, null, "for the lab", Cancellation);
 
-        var listed = Assert.Single(await _sut.ListAsync(Token));
+        var listed = Assert.Single(await _sut.ListAsync(Cancellation));
         Assert.Equal(new BootstrapTokenMetadata(token.Id, role, _time.GetUtcNow().AddHours(hours), singleUse, null, "for the lab"), listed);
         Assert.DoesNotContain(token.Secret, listed.ToString());
         Assert.DoesNotContain(token.Secret, token.ToString());
@@ -32,10 +30,10 @@ public sealed class BootstrapTokenStoreTests
     [Fact]
     public async Task Delete_ByWholeTokenOrId_RemovesIt()
     {
-        var token = await _sut.CreateAsync(NodeRole.Worker, null, null, Token);
+        var token = await _sut.CreateAsync(NodeRole.Worker, null, null, Cancellation);
 
-        Assert.True(await _sut.DeleteAsync(token.Value, Token));
-        Assert.False(await _sut.DeleteAsync(token.Id, Token));
+        Assert.True(await _sut.DeleteAsync(token.Value, Cancellation));
+        Assert.False(await _sut.DeleteAsync(token.Id, Cancellation));
     }
 
     [Fact]
@@ -43,8 +41,8 @@ public sealed class BootstrapTokenStoreTests
     {
         var token = BootstrapToken.Generate();
 
-        Assert.True(await _sut.EnsureAsync(token, NodeRole.Worker, null, null, Token));
-        Assert.False(await _sut.EnsureAsync(token, NodeRole.Worker, null, null, Token));
+        Assert.True(await _sut.EnsureAsync(token, NodeRole.Worker, null, null, Cancellation));
+        Assert.False(await _sut.EnsureAsync(token, NodeRole.Worker, null, null, Cancellation));
     }
 
     [Theory]
@@ -60,8 +58,8 @@ public sealed class BootstrapTokenStoreTests
     [Fact]
     public async Task List_AmongOtherSecrets_SkipsThem()
     {
-        await _api.CreateAsync(ResourceTypes.Secrets, new Secret { Metadata = { Name = "x", Namespace = "kube-system" } }, Token);
+        await _api.CreateAsync(ResourceTypes.Secrets, new Secret { Metadata = { Name = "x", Namespace = "kube-system" } }, Cancellation);
 
-        Assert.Empty(await _sut.ListAsync(Token));
+        Assert.Empty(await _sut.ListAsync(Cancellation));
     }
 }

@@ -14,8 +14,6 @@ public sealed class CertificateRequesterTests
     private readonly ImpatientTime _time = new(JoinCase.Now);
     private readonly CertificateSigningRequest _request = new() { Metadata = new ObjectMeta { Name = "cpctl-join-cp2-abcde" } };
 
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Request_AnsweredLater_ReportsTheWaitAndReturnsTheChain()
     {
@@ -76,7 +74,8 @@ public sealed class CertificateRequesterTests
     private static Exception Failure(HttpStatusCode? status) =>
         status is { } code ? new KubernetesApiException(code, "", "no") : new KubernetesTransportException("connection refused", null);
 
-    private Task<string> RunAsync(Action<TimeSpan> waiting) => new CertificateRequester(_api, _time).RequestAsync(_request, waiting, Token);
+    private Task<string> RunAsync(Action<TimeSpan> waiting) =>
+        new CertificateRequester(_api, _time).RequestAsync(_request, waiting, Cancellation);
 
     private void Sign()
     {

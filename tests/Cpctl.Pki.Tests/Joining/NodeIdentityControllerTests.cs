@@ -32,9 +32,9 @@ public sealed class NodeIdentityControllerTests : IDisposable
         Assert.True(LeafInspector.IsSignedBy(chain[0], _cluster.Node.Signers.Cluster.Active.Certificate));
         Assert.Equal(LeafKeyUsage.Client, LeafKeyUsageConverter.Of(chain[0]));
         Assert.Empty(SubjectAltNameNormalizer.Of(chain[0]));
-        var opened = await new SignersSecretStore(Api).TryOpenAsync("cp2", join.Sealing, Token);
+        var opened = await new SignersSecretStore(Api).TryOpenAsync("cp2", join.Sealing, Cancellation);
         Assert.Equal(_cluster.Node.Signers.ToJson(), opened!.ToJson());
-        var created = await Api.GetAsync(ResourceTypes.ControlPlaneNodes, null, "cp2", Token);
+        var created = await Api.GetAsync(ResourceTypes.ControlPlaneNodes, null, "cp2", Cancellation);
         Assert.Null(created.Metadata.Labels);
         Assert.Equal((7L, NodeRoles.ControlPlane, "10.0.0.12"), (created.Spec.TargetRevision, created.Spec.Role, created.Spec.Ip));
         Assert.Contains(Api.Applied, IsAgentsBinding);
@@ -47,7 +47,7 @@ public sealed class NodeIdentityControllerTests : IDisposable
         using var join = new JoinCase();
         var worker = JoinCase.Worker(uid: null);
         worker.Spec.DesiredRole = NodeRoles.ControlPlane;
-        worker = await Api.CreateAsync(ResourceTypes.ControlPlaneNodes, worker, Token);
+        worker = await Api.CreateAsync(ResourceTypes.ControlPlaneNodes, worker, Cancellation);
         join.AskAsWorker(worker.Metadata.Uid);
         _cluster.PutControlPlane();
         var key = await _cluster.SubmitAsync(join.Request);
@@ -55,8 +55,8 @@ public sealed class NodeIdentityControllerTests : IDisposable
         await _cluster.ReconcileAsync(key);
 
         Assert.NotNull(_cluster.StatusOf(key)!.Certificate);
-        Assert.NotNull(await new SignersSecretStore(Api).TryOpenAsync("cp2", join.Sealing, Token));
-        var promoted = await Api.GetAsync(ResourceTypes.ControlPlaneNodes, null, "cp2", Token);
+        Assert.NotNull(await new SignersSecretStore(Api).TryOpenAsync("cp2", join.Sealing, Cancellation));
+        var promoted = await Api.GetAsync(ResourceTypes.ControlPlaneNodes, null, "cp2", Cancellation);
         Assert.Equal((worker.Metadata.Uid, NodeRoles.ControlPlane), (promoted.Metadata.Uid, promoted.Spec.Role));
     }
 
@@ -103,7 +103,7 @@ public sealed class NodeIdentityControllerTests : IDisposable
             await cluster.ReconcileAsync(key);
 
             Assert.NotEmpty(cluster.StatusOf(key)!.Certificate!);
-            Assert.NotNull(await new SignersSecretStore(api).TryOpenAsync("cp2", join.Sealing, Token));
+            Assert.NotNull(await new SignersSecretStore(api).TryOpenAsync("cp2", join.Sealing, Cancellation));
             Assert.Contains(api.Applied, manifest => manifest["kind"]!.GetValue<string>() == "ClusterRoleBinding");
         }
     }
@@ -141,12 +141,12 @@ public sealed class NodeIdentityControllerTests : IDisposable
         using var first = new JoinCase();
         using var second = new JoinCase();
         var winner = await _cluster.ArrangeAsync(first, latestRevision: null);
-        await Api.CreateAsync(ResourceTypes.Secrets, second.TokenSecret!, Token);
+        await Api.CreateAsync(ResourceTypes.Secrets, second.TokenSecret!, Cancellation);
         var loser = await _cluster.SubmitAsync(second.Request);
         foreach (var key in new[] { winner, loser })
             await _cluster.ReconcileAsync(key);
         var revision = new JsonObject { ["status"] = new JsonObject { ["latestRevision"] = 7 } };
-        await Api.MergePatchStatusAsync(ResourceTypes.ControlPlanes, null, "cluster", revision, Token);
+        await Api.MergePatchStatusAsync(ResourceTypes.ControlPlanes, null, "cluster", revision, Cancellation);
 
         foreach (var key in new[] { winner, loser, winner })
             await _cluster.ReconcileAsync(key);
@@ -155,7 +155,7 @@ public sealed class NodeIdentityControllerTests : IDisposable
         var refused = _cluster.StatusOf(loser)!;
         Assert.Null(refused.Certificate);
         Assert.Contains(refused.Conditions!, condition => condition is { Type: "Failed", Reason: "NameTaken" });
-        Assert.NotNull(await new SignersSecretStore(Api).TryOpenAsync("cp2", first.Sealing, Token));
+        Assert.NotNull(await new SignersSecretStore(Api).TryOpenAsync("cp2", first.Sealing, Cancellation));
     }
 
     [Fact]
@@ -167,8 +167,8 @@ public sealed class NodeIdentityControllerTests : IDisposable
         await _cluster.ReconcileAsync(key);
 
         Assert.NotEmpty(_cluster.StatusOf(key)!.Certificate!);
-        Assert.Null(await new SignersSecretStore(Api).RecipientAsync("cp2", Token));
-        var created = await Api.GetAsync(ResourceTypes.ControlPlaneNodes, null, "cp2", Token);
+        Assert.Null(await new SignersSecretStore(Api).RecipientAsync("cp2", Cancellation));
+        var created = await Api.GetAsync(ResourceTypes.ControlPlaneNodes, null, "cp2", Cancellation);
         Assert.Equal((0L, NodeRoles.Worker, "10.0.0.12"), (created.Spec.TargetRevision, created.Spec.Role, created.Spec.Ip));
         Assert.Contains(Api.Applied, IsAgentsBinding);
         Assert.NotNull(await TokenAsync(join));
@@ -196,7 +196,7 @@ public sealed class NodeIdentityControllerTests : IDisposable
         var answered = _cluster.StatusOf(ObjectKey.Of(request))!;
         Assert.Contains(answered.Conditions!, condition => condition is { Type: "Failed", Reason: "NodeRemoved" });
         Assert.Null(answered.Certificate);
-        Assert.Null(await Api.TryGetAsync(ResourceTypes.ControlPlaneNodes, null, "cp2", Token));
+        Assert.Null(await Api.TryGetAsync(ResourceTypes.ControlPlaneNodes, null, "cp2", Cancellation));
     }
 
     [Theory]
@@ -217,7 +217,7 @@ public sealed class NodeIdentityControllerTests : IDisposable
         join.Pem = NodeCsrBuilder.ForLeaf(leaf, join.Key);
         join.Usages = NodeCsrBuilder.Usages(leaf.Use);
         var key = await _cluster.ArrangeAsync(join);
-        await Api.TryCreateAsync(ResourceTypes.Nodes, new KubeNode { Metadata = new ObjectMeta { Name = "cp2" } }, Token);
+        await Api.TryCreateAsync(ResourceTypes.Nodes, new KubeNode { Metadata = new ObjectMeta { Name = "cp2" } }, Cancellation);
         if (known)
             Api.Put(ResourceTypes.ControlPlaneNodes, JoinCase.Worker());
 
@@ -231,7 +231,7 @@ public sealed class NodeIdentityControllerTests : IDisposable
     {
         _cluster.PutControlPlane();
         var tokens = new BootstrapTokenStore(Api, _cluster.Node.Time) { Count = 2 };
-        var (token, key) = (await tokens.CreateAsync(NodeRole.Worker, null, null, Token), NewKey());
+        var (token, key) = (await tokens.CreateAsync(NodeRole.Worker, null, null, Cancellation), NewKey());
         using var controller = _cluster.Controller();
 
         Assert.Null(await AskAsync(controller, token, "w1", "10.0.0.21", key));
@@ -240,7 +240,7 @@ public sealed class NodeIdentityControllerTests : IDisposable
         Assert.Equal("TokenUsed", await AskAsync(controller, token, "w3", "10.0.0.23", key));
         Assert.Null(await AskAsync(controller, token, "w1", "10.0.0.21", key));
 
-        Assert.Equal(2, Assert.Single(await tokens.ListAsync(Token)).Admitted);
+        Assert.Equal(2, Assert.Single(await tokens.ListAsync(Cancellation)).Admitted);
     }
 
     [Theory]
@@ -261,7 +261,7 @@ public sealed class NodeIdentityControllerTests : IDisposable
             await cluster.ReconcileAsync(key);
 
             Assert.NotEmpty(cluster.StatusOf(key)!.Certificate!);
-            Assert.Equal(1, Assert.Single(await new BootstrapTokenStore(api, cluster.Node.Time).ListAsync(Token)).Admitted);
+            Assert.Equal(1, Assert.Single(await new BootstrapTokenStore(api, cluster.Node.Time).ListAsync(Cancellation)).Admitted);
         }
     }
 
@@ -269,18 +269,16 @@ public sealed class NodeIdentityControllerTests : IDisposable
     public async Task Reconcile_WhileTheCachesLearnNothing_KnowsWhichAddressesAreTaken()
     {
         _cluster.PutControlPlane();
-        var token = await new BootstrapTokenStore(Api, _cluster.Node.Time).CreateAsync(NodeRole.Worker, null, null, Token);
+        var token = await new BootstrapTokenStore(Api, _cluster.Node.Time).CreateAsync(NodeRole.Worker, null, null, Cancellation);
         using var controller = _cluster.Controller();
 
         Assert.Equal("AddressTaken", await AskAsync(controller, token, "w1", "10.0.0.11", NewKey()));
         Assert.Equal("NameReserved", await AskAsync(controller, token, "cp1", "10.0.0.21", NewKey()));
         Assert.Null(await AskAsync(controller, token, "w1", "10.0.0.21", NewKey()));
         Assert.Equal("AddressTaken", await AskAsync(controller, token, "w2", "10.0.0.21", NewKey()));
-        await Api.DeleteAsync(ResourceTypes.ControlPlaneNodes, null, "w1", Token);
+        await Api.DeleteAsync(ResourceTypes.ControlPlaneNodes, null, "w1", Cancellation);
         Assert.Null(await AskAsync(controller, token, "w2", "10.0.0.21", NewKey()));
     }
-
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     /// <summary>Lets a worker ask for its identity with a token.</summary>
     /// <returns>The reason of the refusal; null if the worker is admitted.</returns>
@@ -290,7 +288,7 @@ public sealed class NodeIdentityControllerTests : IDisposable
         var request = NodeCsrBuilder.ToObject($"join-{Api.Writes.Count}", name, WellKnownNames.NodeSigner, LeafKeyUsage.Client, pem);
         _cluster.RequestAs($"system:bootstrap:{token.Id}", WellKnownNames.WorkerBootstrappers);
         await _cluster.SubmitAsync(request);
-        await controller.ReconcileAsync(ObjectKey.Of(request), Token);
+        await controller.ReconcileAsync(ObjectKey.Of(request), Cancellation);
         var status = _cluster.StatusOf(ObjectKey.Of(request))!;
         return status.Certificate is null ? status.Conditions![^1].Reason : null;
     }
@@ -298,7 +296,7 @@ public sealed class NodeIdentityControllerTests : IDisposable
     private static PrivateKey NewKey() => PrivateKey.Create(KeyAlgorithm.EcdsaP256);
 
     private Task<Secret?> TokenAsync(JoinCase join) =>
-        Api.TryGetAsync(ResourceTypes.Secrets, WellKnownNames.TokenNamespace, BootstrapTokenSecret.Name(join.Token.Id), Token);
+        Api.TryGetAsync(ResourceTypes.Secrets, WellKnownNames.TokenNamespace, BootstrapTokenSecret.Name(join.Token.Id), Cancellation);
 
     private Task<ControlPlaneNode> HeartbeatAsync() =>
         Api.MergePatchStatusAsync(
@@ -306,7 +304,7 @@ public sealed class NodeIdentityControllerTests : IDisposable
             null,
             "cp2",
             new JsonObject { ["status"] = new JsonObject { ["lastHeartbeat"] = "2030-01-02T03:04:10Z" } },
-            Token
+            Cancellation
         );
 
     private static bool IsAgentsBinding(JsonObject manifest) =>

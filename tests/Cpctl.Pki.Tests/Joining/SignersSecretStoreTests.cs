@@ -22,8 +22,6 @@ public sealed class SignersSecretStoreTests : IDisposable
 
     public SignersSecretStoreTests() => _sut = new SignersSecretStore(_api);
 
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
-
     public void Dispose()
     {
         _node.Dispose();
@@ -37,35 +35,35 @@ public sealed class SignersSecretStoreTests : IDisposable
         await PutBothAsync();
         var next = Next();
 
-        Assert.True(await _sut.ReplaceAsync((await _sut.GetAsync(Token))!, _node.Signers, next, [], Token));
+        Assert.True(await _sut.ReplaceAsync((await _sut.GetAsync(Cancellation))!, _node.Signers, next, [], Cancellation));
 
-        Assert.Equal(next.ToJson(), (await _sut.TryOpenAsync("cp1", _first, Token))!.ToJson());
-        Assert.Equal(next.ToJson(), (await _sut.TryOpenAsync("cp2", _second, Token))!.ToJson());
-        Assert.Equal(1, await _sut.GenerationAsync(Token));
+        Assert.Equal(next.ToJson(), (await _sut.TryOpenAsync("cp1", _first, Cancellation))!.ToJson());
+        Assert.Equal(next.ToJson(), (await _sut.TryOpenAsync("cp2", _second, Cancellation))!.ToJson());
+        Assert.Equal(1, await _sut.GenerationAsync(Cancellation));
     }
 
     [Fact]
     public async Task Replace_SomebodyWasAdmittedMeanwhile_WritesNothing()
     {
-        await _sut.PutAsync(_node.Signers, "cp1", _first.PublicKey, Token);
-        var read = (await _sut.GetAsync(Token))!;
-        await _sut.PutAsync(_node.Signers, "cp2", _second.PublicKey, Token);
+        await _sut.PutAsync(_node.Signers, "cp1", _first.PublicKey, Cancellation);
+        var read = (await _sut.GetAsync(Cancellation))!;
+        await _sut.PutAsync(_node.Signers, "cp2", _second.PublicKey, Cancellation);
 
-        Assert.False(await _sut.ReplaceAsync(read, _node.Signers, Next(), [], Token));
+        Assert.False(await _sut.ReplaceAsync(read, _node.Signers, Next(), [], Cancellation));
 
-        Assert.Equal(0, (await _sut.TryOpenAsync("cp2", _second, Token))!.Generation);
-        Assert.Equal(0, await _sut.GenerationAsync(Token));
+        Assert.Equal(0, (await _sut.TryOpenAsync("cp2", _second, Cancellation))!.Generation);
+        Assert.Equal(0, await _sut.GenerationAsync(Cancellation));
     }
 
     [Fact]
     public async Task Put_AnotherGenerationIsPublished_WritesNothing()
     {
-        await _sut.PutAsync(_node.Signers, "cp1", _first.PublicKey, Token);
+        await _sut.PutAsync(_node.Signers, "cp1", _first.PublicKey, Cancellation);
         await ReplaceWithNextAsync();
 
-        Assert.False(await _sut.PutAsync(_node.Signers, "cp2", _second.PublicKey, Token));
+        Assert.False(await _sut.PutAsync(_node.Signers, "cp2", _second.PublicKey, Cancellation));
 
-        Assert.Null(await _sut.RecipientAsync("cp2", Token));
+        Assert.Null(await _sut.RecipientAsync("cp2", Cancellation));
     }
 
     /// <summary>Found by fuzzing: whoever can write the Secret could end the look of whoever reads it.</summary>
@@ -89,8 +87,8 @@ public sealed class SignersSecretStoreTests : IDisposable
 
         Assert.True(await ReplaceWithNextAsync());
 
-        Assert.Equal(1, (await _sut.TryOpenAsync("cp1", _first, Token))!.Generation);
-        Assert.DoesNotContain((await _sut.GetAsync(Token))!.Data!.Values, box =>
+        Assert.Equal(1, (await _sut.TryOpenAsync("cp1", _first, Cancellation))!.Generation);
+        Assert.DoesNotContain((await _sut.GetAsync(Cancellation))!.Data!.Values, box =>
             SealedBox.RecipientOf(box) == intruder.PublicKey.Fingerprint
         );
     }
@@ -98,12 +96,12 @@ public sealed class SignersSecretStoreTests : IDisposable
     [Fact]
     public async Task Put_ForeignBox_IsTakenAway()
     {
-        await _sut.PutAsync(_node.Signers, "cp1", _first.PublicKey, Token);
+        await _sut.PutAsync(_node.Signers, "cp1", _first.PublicKey, Cancellation);
         using var intruder = await PatchInAsync("intruder");
 
-        Assert.True(await _sut.PutAsync(_node.Signers, "cp2", _second.PublicKey, Token));
+        Assert.True(await _sut.PutAsync(_node.Signers, "cp2", _second.PublicKey, Cancellation));
 
-        Assert.Equal(["cp1", "cp2"], (await _sut.GetAsync(Token))!.Data!.Keys.Order(StringComparer.Ordinal));
+        Assert.Equal(["cp1", "cp2"], (await _sut.GetAsync(Cancellation))!.Data!.Keys.Order(StringComparer.Ordinal));
     }
 
     /// <summary>Whoever takes the signature away does not make it a Secret from before signatures.</summary>
@@ -112,11 +110,11 @@ public sealed class SignersSecretStoreTests : IDisposable
     {
         await PutBothAsync();
         await AnnotateAsync(null);
-        var read = (await _sut.GetAsync(Token))!;
+        var read = (await _sut.GetAsync(Cancellation))!;
 
-        await Assert.ThrowsAsync<CpctlException>(() => _sut.ReplaceAsync(read, _node.Signers, Next(), [], Token));
-        await Assert.ThrowsAsync<CpctlException>(() => _sut.PutAsync(_node.Signers, "cp3", _second.PublicKey, Token));
-        await Assert.ThrowsAsync<CryptographicException>(() => _sut.TryOpenAsync("cp1", _first, _node.Signers, Token));
+        await Assert.ThrowsAsync<CpctlException>(() => _sut.ReplaceAsync(read, _node.Signers, Next(), [], Cancellation));
+        await Assert.ThrowsAsync<CpctlException>(() => _sut.PutAsync(_node.Signers, "cp3", _second.PublicKey, Cancellation));
+        await Assert.ThrowsAsync<CryptographicException>(() => _sut.TryOpenAsync("cp1", _first, _node.Signers, Cancellation));
     }
 
     /// <summary>Another cluster's authority signs as well as this one's.</summary>
@@ -129,9 +127,9 @@ public sealed class SignersSecretStoreTests : IDisposable
         await PatchAsync("cp1", box);
         await AnnotateAsync(SignersSecretSignature.Sign(others, new Dictionary<string, byte[]> { ["cp1"] = box }).ToText());
 
-        await Assert.ThrowsAsync<CryptographicException>(() => _sut.TryOpenAsync("cp1", _first, _node.Signers, Token));
+        await Assert.ThrowsAsync<CryptographicException>(() => _sut.TryOpenAsync("cp1", _first, _node.Signers, Cancellation));
         await Assert.ThrowsAsync<CryptographicException>(() =>
-            _sut.TryOpenAsync("cp1", _first, _node.Signers.Cluster.Active.Certificate, Token)
+            _sut.TryOpenAsync("cp1", _first, _node.Signers.Cluster.Active.Certificate, Cancellation)
         );
     }
 
@@ -141,8 +139,8 @@ public sealed class SignersSecretStoreTests : IDisposable
         await PutBothAsync();
         await PatchAsync("cp1", SealedBox.Seal(Foreign().ToJson(), _first.PublicKey, _node.Signers.ClusterId, "cp1"));
 
-        Assert.Null(await _sut.TryOpenAsync("cp1", _first, _node.Signers, Token));
-        Assert.Null(await _sut.TryOpenAsync("cp1", _first, _node.Signers.Cluster.Active.Certificate, Token));
+        Assert.Null(await _sut.TryOpenAsync("cp1", _first, _node.Signers, Cancellation));
+        Assert.Null(await _sut.TryOpenAsync("cp1", _first, _node.Signers.Cluster.Active.Certificate, Cancellation));
     }
 
     [Fact]
@@ -161,13 +159,13 @@ public sealed class SignersSecretStoreTests : IDisposable
         )
         {
             var moved = next(own);
-            Assert.True(await _sut.ReplaceAsync((await _sut.GetAsync(Token))!, own, moved, [], Token));
-            own = (await _sut.TryOpenAsync("cp2", _second, own, Token))!;
+            Assert.True(await _sut.ReplaceAsync((await _sut.GetAsync(Cancellation))!, own, moved, [], Cancellation));
+            own = (await _sut.TryOpenAsync("cp2", _second, own, Cancellation))!;
             Assert.Equal(moved.Generation, own.Generation);
         }
 
         // All three steps later the signers from before are worth nothing: neither are they taken, nor do they take anything.
-        await Assert.ThrowsAsync<CryptographicException>(() => _sut.TryOpenAsync("cp2", _second, _node.Signers, Token));
+        await Assert.ThrowsAsync<CryptographicException>(() => _sut.TryOpenAsync("cp2", _second, _node.Signers, Cancellation));
         await Assert.ThrowsAsync<CpctlException>(() => ReplaceWithNextAsync());
     }
 
@@ -175,13 +173,13 @@ public sealed class SignersSecretStoreTests : IDisposable
     public async Task Remove_TheBoxIsPutBack_GetsNothing()
     {
         await PutBothAsync();
-        var box = (await _sut.GetAsync(Token))!.Data!["cp2"];
-        await _sut.RemoveAsync("cp2", _node.Signers, Token);
+        var box = (await _sut.GetAsync(Cancellation))!.Data!["cp2"];
+        await _sut.RemoveAsync("cp2", _node.Signers, Cancellation);
         await PatchAsync("cp2", box);
 
         await ReplaceWithNextAsync();
 
-        Assert.Equal(["cp1"], (await _sut.GetAsync(Token))!.Data!.Keys);
+        Assert.Equal(["cp1"], (await _sut.GetAsync(Cancellation))!.Data!.Keys);
     }
 
     [Fact]
@@ -199,7 +197,7 @@ public sealed class SignersSecretStoreTests : IDisposable
 
         await ReplaceWithNextAsync(evicted);
 
-        Assert.Equal(["cp1"], (await _sut.GetAsync(Token))!.Data!.Keys);
+        Assert.Equal(["cp1"], (await _sut.GetAsync(Cancellation))!.Data!.Keys);
     }
 
     /// <summary>From before signatures: what is there is taken, until it is signed; then nothing else is.</summary>
@@ -207,17 +205,17 @@ public sealed class SignersSecretStoreTests : IDisposable
     public async Task Unsigned_FromAnOlderCpctl_IsTakenUntilItIsSigned()
     {
         var old = Older(_node.Signers);
-        await _sut.PutAsync(old, "cp1", _first.PublicKey, Token);
+        await _sut.PutAsync(old, "cp1", _first.PublicKey, Cancellation);
         await AnnotateAsync(null);
-        var read = (await _sut.GetAsync(Token))!;
-        Assert.False((await _sut.TryOpenAsync("cp1", _first, old, Token))!.IsAuthenticated);
+        var read = (await _sut.GetAsync(Cancellation))!;
+        Assert.False((await _sut.TryOpenAsync("cp1", _first, old, Cancellation))!.IsAuthenticated);
 
-        Assert.True(await _sut.SignAsync(read, (SignersSecretCheck.UnsignedSecret)SignersSecretCheck.Of(read, old), old, Token));
-        var own = (await _sut.TryOpenAsync("cp1", _first, old, Token))!;
+        Assert.True(await _sut.SignAsync(read, (SignersSecretCheck.UnsignedSecret)SignersSecretCheck.Of(read, old), old, Cancellation));
+        var own = (await _sut.TryOpenAsync("cp1", _first, old, Cancellation))!;
 
         Assert.True(own.IsAuthenticated);
         await AnnotateAsync(null);
-        await Assert.ThrowsAsync<CryptographicException>(() => _sut.TryOpenAsync("cp1", _first, own, Token));
+        await Assert.ThrowsAsync<CryptographicException>(() => _sut.TryOpenAsync("cp1", _first, own, Cancellation));
     }
 
     private static SignerSet Older(SignerSet signers)
@@ -255,15 +253,15 @@ public sealed class SignersSecretStoreTests : IDisposable
         );
 
     private Task<Secret> PatchAsync(JsonObject patch) =>
-        _api.MergePatchAsync(ResourceTypes.Secrets, WellKnownNames.SystemNamespace, WellKnownNames.SignersSecret, patch, Token);
+        _api.MergePatchAsync(ResourceTypes.Secrets, WellKnownNames.SystemNamespace, WellKnownNames.SignersSecret, patch, Cancellation);
 
     private async Task<bool> ReplaceWithNextAsync(params EvictedNode[] evicted) =>
-        await _sut.ReplaceAsync((await _sut.GetAsync(Token))!, _node.Signers, Next(), evicted, Token);
+        await _sut.ReplaceAsync((await _sut.GetAsync(Cancellation))!, _node.Signers, Next(), evicted, Cancellation);
 
     private async Task PutBothAsync()
     {
-        Assert.True(await _sut.PutAsync(_node.Signers, "cp1", _first.PublicKey, Token));
-        Assert.True(await _sut.PutAsync(_node.Signers, "cp2", _second.PublicKey, Token));
+        Assert.True(await _sut.PutAsync(_node.Signers, "cp1", _first.PublicKey, Cancellation));
+        Assert.True(await _sut.PutAsync(_node.Signers, "cp2", _second.PublicKey, Cancellation));
     }
 
     private SignerSet Next() =>

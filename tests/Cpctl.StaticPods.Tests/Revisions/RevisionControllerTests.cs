@@ -15,8 +15,6 @@ public sealed class RevisionControllerTests : IDisposable
 
     public RevisionControllerTests() => _cluster = new(TestSpecs.Spec()) { Disk = new NodePaths(_root.FullName) };
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     private IEnumerable<long> Numbers => _cluster.Revisions().Select(revision => revision.Number);
 
     public void Dispose() => _root.Delete(recursive: true);
@@ -215,7 +213,7 @@ public sealed class RevisionControllerTests : IDisposable
     {
         await TwoOnNodesAsync();
         PutOnDisk(_cluster.Revisions()[1]);
-        await File.AppendAllTextAsync(Path.Combine(_cluster.Disk.Revision(2), "revision.json"), "torn", Cancel);
+        await File.AppendAllTextAsync(Path.Combine(_cluster.Disk.Revision(2), "revision.json"), "torn", Cancellation);
         await _cluster.DeleteRevisionsAsync(2);
         await _cluster.ReconcileRevisionsAsync();
 
@@ -258,7 +256,7 @@ public sealed class RevisionControllerTests : IDisposable
         await _cluster.ReconcileRevisionsAsync();
 
         Assert.Equal([1, 2, 3], Numbers);
-        var told = await _cluster.Kubernetes.ListAsync(ResourceTypes.Events, null, null, Cancel);
+        var told = await _cluster.Kubernetes.ListAsync(ResourceTypes.Events, null, null, Cancellation);
         Assert.Contains(told.Items, one =>
             one.Reason == "RevisionRefused" && one.Message!.Contains("revision-3", StringComparison.Ordinal)
         );

@@ -15,8 +15,6 @@ public abstract class CanaryScenario
 
     private protected HashSet<string> Alive { get; } = [];
 
-    private protected static CancellationToken Token => TestContext.Current.CancellationToken;
-
     private protected void Add(string name, string role, DateTimeOffset? created = null)
     {
         var (node, registered) = (Waves.Worker(name, "pool"), Waves.Node(name, Cluster.ControlPlane.Spec.Version));
@@ -44,7 +42,7 @@ public abstract class CanaryScenario
         }
         else
         {
-            await Cluster.Kubernetes.DeleteAsync(ResourceTypes.ControlPlaneNodes, null, "n1", Token);
+            await Cluster.Kubernetes.DeleteAsync(ResourceTypes.ControlPlaneNodes, null, "n1", Cancellation);
             Alive.Remove("n1");
             if (how == "reinstalled")
                 Add("n1", role);
@@ -65,7 +63,10 @@ public abstract class CanaryScenario
 
     private protected async Task RetryAsync()
     {
-        await new RolloutRetry(Cluster.Kubernetes, new ImpatientTime(Cluster.Time.GetUtcNow()), TextWriter.Null).RunAsync(false, Token);
+        await new RolloutRetry(Cluster.Kubernetes, new ImpatientTime(Cluster.Time.GetUtcNow()), TextWriter.Null).RunAsync(
+            false,
+            Cancellation
+        );
         if (Cluster.Revisions().Count == 0)
             await SettleAsync();
     }

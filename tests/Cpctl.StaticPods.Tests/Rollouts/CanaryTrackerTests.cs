@@ -99,7 +99,7 @@ public sealed class CanaryTrackerTests : CanaryScenario
         Alive.Remove("n2");
         await PassAsync(120);
 
-        await Cluster.Kubernetes.DeleteAsync(ResourceTypes.ControlPlaneNodes, null, "n2", Token);
+        await Cluster.Kubernetes.DeleteAsync(ResourceTypes.ControlPlaneNodes, null, "n2", Cancellation);
         await SettleAsync();
 
         Assert.NotNull(Cluster.Node("n3").Spec.PoolMachine);

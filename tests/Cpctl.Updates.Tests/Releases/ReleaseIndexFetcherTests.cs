@@ -21,8 +21,6 @@ public sealed class ReleaseIndexFetcherTests : IDisposable
     private readonly FakeKubernetes _api = new();
     private TimeSpan _limit = TimeSpan.FromSeconds(60);
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     public void Dispose() => _folder.Delete(recursive: true);
 
     [Theory]
@@ -40,7 +38,7 @@ public sealed class ReleaseIndexFetcherTests : IDisposable
             var secret = RegistryCredentialsSecret
                 .Of(DockerConfigCredentials.Parse(registry.Credentials))
                 .Deserialize(ApiJson.Default.Secret)!;
-            await _api.CreateAsync(ResourceTypes.Secrets, secret, Cancel);
+            await _api.CreateAsync(ResourceTypes.Secrets, secret, Cancellation);
         }
 
         Assert.Equal(7, await ReadAsync(source));
@@ -158,16 +156,16 @@ public sealed class ReleaseIndexFetcherTests : IDisposable
     private async Task<string> PublishAsync(TestRegistry registry, string repository)
     {
         var (file, target) = (Path.Combine(_folder.FullName, "index.json"), $"oci://{registry.Host}/{repository}:stable");
-        await new FileReleaseIndexLocation(file).WriteAsync(Signed, Cancel);
+        await new FileReleaseIndexLocation(file).WriteAsync(Signed, Cancellation);
         using var channel = new ReleasePublisher(registry.CaFile, registry.CredentialsFile, new ImpatientTime(Now));
-        await channel.PublishAsync(new(file, target, [Publisher.PublicKey]), _ => { }, Cancel);
+        await channel.PublishAsync(new(file, target, [Publisher.PublicKey]), _ => { }, Cancellation);
         return target;
     }
 
     private async Task<long> ReadAsync(string source, bool isTrusted = true)
     {
         var updates = new UpdatesSpec { Source = source, CaBundle = isTrusted ? TestRegistry.CaBundle : null };
-        var signed = await new ReleaseIndexFetcher(_api, new ImpatientTime(Now)) { Limit = _limit }.ReadAsync(updates, Cancel);
+        var signed = await new ReleaseIndexFetcher(_api, new ImpatientTime(Now)) { Limit = _limit }.ReadAsync(updates, Cancellation);
         return signed.Open([Publisher.PublicKey], seen: null, Now).Sequence;
     }
 

@@ -56,13 +56,11 @@ public sealed class ClusterVerificationTests
         };
     }
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Run_CallerStopsInTheMiddle_DeletesItsNamespace()
     {
         var seen = new List<string>();
-        await foreach (var result in Verification().RunAsync(Cancel))
+        await foreach (var result in Verification().RunAsync(Cancellation))
         {
             seen.Add(result.Name);
             if (result.Name == "secrets")
@@ -81,7 +79,7 @@ public sealed class ClusterVerificationTests
 
         var refusal = await Assert.ThrowsAsync<CpctlException>(async () =>
         {
-            await foreach (var result in Verification().RunAsync(Cancel))
+            await foreach (var result in Verification().RunAsync(Cancellation))
                 Assert.Equal("api", result.Name);
         });
 

@@ -27,14 +27,12 @@ public sealed class ServiceChecksTests
 
     public ServiceChecksTests() => Put("default", "kubernetes", ApiAddress);
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task Services_ApiAnswersOnNoNodeAndNothingIsInstalled_AreSkipped()
     {
         _silent.UnionWith([$"cp1 {ApiAddress}:443", $"cp2 {ApiAddress}:443"]);
 
-        var verdict = await Checks().ServicesAsync(Cancel);
+        var verdict = await Checks().ServicesAsync(Cancellation);
 
         Assert.Equal(CheckOutcome.Skipped, verdict.Outcome);
     }
@@ -44,7 +42,7 @@ public sealed class ServiceChecksTests
     {
         _silent.UnionWith([$"cp2 {ApiAddress}:443", $"cp2 {NewService}"]);
 
-        var verdict = await Checks().ServicesAsync(Cancel);
+        var verdict = await Checks().ServicesAsync(Cancellation);
 
         Assert.Equal(CheckOutcome.Failed, verdict.Outcome);
         Assert.Equal("1 of 2 nodes", verdict.Detail);
@@ -77,7 +75,7 @@ public sealed class ServiceChecksTests
             Put("kube-system", "kube-dns", "10.96.0.10");
         }
 
-        Assert.Equal(2, (await Checks().ServicesAsync(Cancel)).Problems.Count);
+        Assert.Equal(2, (await Checks().ServicesAsync(Cancellation)).Problems.Count);
     }
 
     [Fact]
@@ -88,10 +86,10 @@ public sealed class ServiceChecksTests
         var checks = Checks();
 
         var all = await Task.WhenAll(
-            checks.ExecAsync(Cancel),
-            checks.PodNetworkAsync(Cancel),
-            checks.ServicesAsync(Cancel),
-            checks.DnsAsync(Cancel)
+            checks.ExecAsync(Cancellation),
+            checks.PodNetworkAsync(Cancellation),
+            checks.ServicesAsync(Cancellation),
+            checks.DnsAsync(Cancellation)
         );
 
         Assert.Equal([0, 0, 1, 0], all.Select(verdict => verdict.Problems.Count));
@@ -104,12 +102,12 @@ public sealed class ServiceChecksTests
         _service = Task.FromException<VerificationObject>(new KubernetesTransportException("no answer", null));
         var checks = Checks();
 
-        Assert.Equal(CheckOutcome.Passed, (await checks.PodNetworkAsync(Cancel)).Outcome);
-        await Assert.ThrowsAsync<KubernetesTransportException>(() => checks.ServicesAsync(Cancel));
+        Assert.Equal(CheckOutcome.Passed, (await checks.PodNetworkAsync(Cancellation)).Outcome);
+        await Assert.ThrowsAsync<KubernetesTransportException>(() => checks.ServicesAsync(Cancellation));
     }
 
     [Fact]
-    public async Task Dns_NoService_IsSkipped() => Assert.Equal(CheckOutcome.Skipped, (await Checks().DnsAsync(Cancel)).Outcome);
+    public async Task Dns_NoService_IsSkipped() => Assert.Equal(CheckOutcome.Skipped, (await Checks().DnsAsync(Cancellation)).Outcome);
 
     [Theory]
     [InlineData(ApiAddress, CheckOutcome.Passed)]
@@ -119,7 +117,7 @@ public sealed class ServiceChecksTests
         Put("kube-system", "kube-dns", "10.96.0.10");
         _resolved = resolved;
 
-        Assert.Equal(expected, (await Checks().DnsAsync(Cancel)).Outcome);
+        Assert.Equal(expected, (await Checks().DnsAsync(Cancellation)).Outcome);
     }
 
     [Fact]
@@ -127,7 +125,7 @@ public sealed class ServiceChecksTests
     {
         _silent.Add("cp1 10.244.0.2:8080");
 
-        var problem = Assert.Single((await Checks().PodNetworkAsync(Cancel)).Problems);
+        var problem = Assert.Single((await Checks().PodNetworkAsync(Cancellation)).Problems);
 
         Assert.Equal("cp1", problem.About);
         Assert.Contains("cp2 (10.244.0.2): no answer", problem.What, StringComparison.Ordinal);
@@ -136,7 +134,7 @@ public sealed class ServiceChecksTests
 
     [Fact]
     public async Task PodNetwork_OneNode_IsSkipped() =>
-        Assert.Equal(CheckOutcome.Skipped, (await Checks(1).PodNetworkAsync(Cancel)).Outcome);
+        Assert.Equal(CheckOutcome.Skipped, (await Checks(1).PodNetworkAsync(Cancellation)).Outcome);
 
     [Fact]
     public async Task Exec_Fails_IsThatNodesProblem()
@@ -154,7 +152,7 @@ public sealed class ServiceChecksTests
             ClusterVerification.DefaultLimit
         );
 
-        var problems = (await checks.ExecAsync(Cancel)).Problems;
+        var problems = (await checks.ExecAsync(Cancellation)).Problems;
 
         // The other program ran, and wrote nothing.
         Assert.Equal(["cp1", "cp2"], problems.Select(problem => problem.About));
@@ -204,7 +202,7 @@ public sealed class ServiceChecksTests
             var result = new ProbeResult(target.ToString(), 1, problem, [_resolved]);
             await output.WriteAsync(
                 Encoding.UTF8.GetBytes(JsonSerializer.Serialize(result, VerificationJson.Default.ProbeResult) + "\n"),
-                Cancel
+                Cancellation
             );
         }
 

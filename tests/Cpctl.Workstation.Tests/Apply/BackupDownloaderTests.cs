@@ -18,8 +18,6 @@ public sealed class BackupDownloaderTests : IDisposable, IHostProgress
 {
     private readonly DirectoryInfo _root = TemporaryFolder.Create();
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     private string Folder => At("cluster.backups");
 
     private IEnumerable<string> Stored => Directory.GetFiles(Folder).Select(path => Path.GetFileName(path)).Order();
@@ -34,7 +32,7 @@ public sealed class BackupDownloaderTests : IDisposable, IHostProgress
             $"The newest backup was copied to this machine and verified: {Folder}/{beforeRestore.File}",
             await RunAsync(beforeRestore)
         );
-        await File.WriteAllTextAsync(Path.Combine(Folder, "cpctl-mine.tar.age"), "mine", Cancel);
+        await File.WriteAllTextAsync(Path.Combine(Folder, "cpctl-mine.tar.age"), "mine", Cancellation);
         await RunAsync(Make("cp1", 2));
         var newest = Make("cp2", 3);
         await RunAsync(newest);
@@ -45,7 +43,7 @@ public sealed class BackupDownloaderTests : IDisposable, IHostProgress
             Stored
         );
         Assert.Equal(FileModes.Secret, File.GetUnixFileMode(Path.Combine(Folder, newest.File!)));
-        Assert.Equal(Content(3), await File.ReadAllTextAsync(Path.Combine(Folder, newest.File!), Cancel));
+        Assert.Equal(Content(3), await File.ReadAllTextAsync(Path.Combine(Folder, newest.File!), Cancellation));
     }
 
     [Theory]
@@ -55,7 +53,7 @@ public sealed class BackupDownloaderTests : IDisposable, IHostProgress
     {
         var (earlier, newest) = (Make("cp1", 1), Make("cp1", 2));
         await RunAsync(earlier);
-        await File.WriteAllTextAsync(At($"cp1/backups/{newest.File}{suffix}"), "damaged", Cancel);
+        await File.WriteAllTextAsync(At($"cp1/backups/{newest.File}{suffix}"), "damaged", Cancellation);
 
         Assert.Matches("^The newest backup was not copied .*cp1: .* is damaged; cp2: .*No such file", await RunAsync(newest));
         Assert.Equal([earlier.File!, $"{earlier.File}.json"], Stored);
@@ -67,7 +65,7 @@ public sealed class BackupDownloaderTests : IDisposable, IHostProgress
     [Fact]
     public async Task Run_TheFolderCantBeMade_IsANote()
     {
-        await File.WriteAllTextAsync(Folder, "a file", Cancel);
+        await File.WriteAllTextAsync(Folder, "a file", Cancellation);
 
         Assert.StartsWith($"The newest backup was not copied to {Folder}: ", await RunAsync(Make("cp1", 1)), StringComparison.Ordinal);
     }
@@ -98,7 +96,7 @@ public sealed class BackupDownloaderTests : IDisposable, IHostProgress
         );
 
         Task<string?> AskAsync(Func<NewestBackup?> answer) =>
-            new BackupDownloader(Folder, time).RunAsync(_ => Task.FromResult(answer()), [], Cancel);
+            new BackupDownloader(Folder, time).RunAsync(_ => Task.FromResult(answer()), [], Cancellation);
     }
 
     void IHostProgress.Report(string host, string message) { }
@@ -142,13 +140,17 @@ public sealed class BackupDownloaderTests : IDisposable, IHostProgress
 
         // Each shell's /proc/self/fd/7 is its host's folder, so that one path leads to another directory on each.
         newest = newest with { Directory = $"/proc/self/fd/7/{newest.Directory}" };
-        return await new BackupDownloader(Folder, TimeProvider.System).RunAsync(_ => Task.FromResult<NewestBackup?>(newest), nodes, Cancel);
+        return await new BackupDownloader(Folder, TimeProvider.System).RunAsync(
+            _ => Task.FromResult<NewestBackup?>(newest),
+            nodes,
+            Cancellation
+        );
     }
 
     private async Task<SshSession> OpenAsync(string node)
     {
         var home = Directory.CreateDirectory(At(node)).FullName;
         var options = await TestScript.WriteSshAsync(home, $"PATH={home}:$PATH exec sh 7<{home}");
-        return await SshSession.OpenAsync(new SshTarget(node), options, TimeProvider.System, Cancel);
+        return await SshSession.OpenAsync(new SshTarget(node), options, TimeProvider.System, Cancellation);
     }
 }

@@ -38,8 +38,6 @@ public sealed class ManifestSourceTests : IDisposable
 
     private readonly DirectoryInfo _folder = TemporaryFolder.Create();
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     private static string Digest => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(Manifest)));
 
     public void Dispose() => _folder.Delete(recursive: true);
@@ -68,7 +66,7 @@ public sealed class ManifestSourceTests : IDisposable
         Assert.Equal(
             "template --namespace=edge --kube-version=v1.33.4 --include-crds --no-hooks --repo=https://charts.example.org --version=1.2.3 "
                 + $"--values={At("values.yaml")} -- net a\n",
-            await File.ReadAllTextAsync(At("arguments"), Cancel)
+            await File.ReadAllTextAsync(At("arguments"), Cancellation)
         );
     }
 
@@ -135,7 +133,7 @@ public sealed class ManifestSourceTests : IDisposable
     private async Task<string> RenderAsync(string values)
     {
         await TestScript.WriteAsync(At("helm"), Helm);
-        await File.WriteAllTextAsync(At("values.yaml"), values, Cancel);
+        await File.WriteAllTextAsync(At("values.yaml"), values, Cancellation);
         return await ReadAsync("chart: a, repo: 'https://charts.example.org', version: 1.2.3, namespace: edge, values: values.yaml");
     }
 
@@ -160,11 +158,11 @@ public sealed class ManifestSourceTests : IDisposable
               hosts: [{address: a, role: control-plane}]
               manifests: [{name: net, {{fields}} }]
             """;
-        await File.WriteAllTextAsync(At("cluster.yaml"), text, Cancel);
-        var file = await ClusterFile.ReadAsync(At("cluster.yaml"), Cancel);
+        await File.WriteAllTextAsync(At("cluster.yaml"), text, Cancellation);
+        var file = await ClusterFile.ReadAsync(At("cluster.yaml"), Cancellation);
         file.Helm = At("helm");
 
-        var objects = KubectlManifestFile.Read(await file.ReadObjectsAsync(Cancel), "objects");
+        var objects = KubectlManifestFile.Read(await file.ReadObjectsAsync(Cancellation), "objects");
         Assert.Equal("manifests-net", (string?)objects.Cluster!["manifests"]![0]!["configMap"]);
         return (string)Assert.Single(objects.ConfigMaps)["data"]!["net.yaml"]!;
     }

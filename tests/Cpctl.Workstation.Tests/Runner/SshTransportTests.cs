@@ -21,19 +21,17 @@ public sealed class SshTransportTests : IDisposable
 
     private readonly TemporaryNode _host = new();
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     public void Dispose() => _host.Dispose();
 
     [Fact]
     public async Task Stream_AnyBytes_ArriveUnchanged()
     {
         var bytes = RandomNumberGenerator.GetBytes(500_000);
-        using var session = await SshSession.OpenAsync(new SshTarget("one"), await SshAsync(), TimeProvider.System, Cancel);
+        using var session = await SshSession.OpenAsync(new SshTarget("one"), await SshAsync(), TimeProvider.System, Cancellation);
         using var input = new MemoryStream(bytes);
         using var output = new MemoryStream();
 
-        var result = await session.StreamAsync(new RemoteScript("cat; echo ended >&2; exit 3"), input, output, Cancel);
+        var result = await session.StreamAsync(new RemoteScript("cat; echo ended >&2; exit 3"), input, output, Cancellation);
 
         Assert.Equal(new RemoteScriptResult(3, "", "ended\n"), result);
         Assert.Equal(bytes, output.ToArray());
@@ -49,9 +47,9 @@ public sealed class SshTransportTests : IDisposable
     {
         var transport = await TransportAsync();
 
-        var chosen = await transport.ChooseAsync(Id, new(["x"]) { Node = node, Continues = continues }, Cancel);
+        var chosen = await transport.ChooseAsync(Id, new(["x"]) { Node = node, Continues = continues }, Cancellation);
 
-        Assert.Equal((name, asked), (chosen, string.Join(' ', await File.ReadAllLinesAsync(_host.Paths.At("asked"), Cancel))));
+        Assert.Equal((name, asked), (chosen, string.Join(' ', await File.ReadAllLinesAsync(_host.Paths.At("asked"), Cancellation))));
     }
 
     [Fact]
@@ -60,7 +58,7 @@ public sealed class SshTransportTests : IDisposable
         var transport = await TransportAsync();
         File.Delete(_host.Paths.AdminKubeconfig);
 
-        var error = await Assert.ThrowsAsync<CpctlException>(() => transport.ChooseAsync(Id, new(["x"]), Cancel));
+        var error = await Assert.ThrowsAsync<CpctlException>(() => transport.ChooseAsync(Id, new(["x"]), Cancellation));
 
         Assert.Equal(ExitCode.Unreachable, error.Code);
         Assert.Contains("down: the host can't be reached", error.Why, StringComparison.Ordinal);
@@ -74,8 +72,10 @@ public sealed class SshTransportTests : IDisposable
         File.Delete(_host.Paths.AdminKubeconfig);
         var restore = new RemoteCommand(["restore"]) { MakesNode = true };
 
-        Assert.Equal("second", await transport.ChooseAsync(Id, restore with { Node = "two" }, Cancel));
-        var error = await Assert.ThrowsAsync<CpctlException>(() => transport.ChooseAsync(Id, restore with { Node = "worker" }, Cancel));
+        Assert.Equal("second", await transport.ChooseAsync(Id, restore with { Node = "two" }, Cancellation));
+        var error = await Assert.ThrowsAsync<CpctlException>(() =>
+            transport.ChooseAsync(Id, restore with { Node = "worker" }, Cancellation)
+        );
         Assert.Equal("Change its role.", error.Remedy);
     }
 
@@ -86,12 +86,12 @@ public sealed class SshTransportTests : IDisposable
     public async Task Choose_AHost_NeedsTheCaOrTheEndpointOfTheKubeconfig(bool hasSameCa, string endpoint, bool isChosen)
     {
         var own = TemporaryNode.Write(_host.Paths.At("etc/kubernetes/pki/ca.crt"), NewAuthority());
-        var known = hasSameCa ? await File.ReadAllTextAsync(own, Cancel) : NewAuthority();
+        var known = hasSameCa ? await File.ReadAllTextAsync(own, Cancellation) : NewAuthority();
         var transport = await TransportAsync(
             new ClusterConnectionConfig { Endpoints = [new Uri($"https://{endpoint}:6443")], AuthorityPem = known }
         );
 
-        var choice = transport.ChooseAsync(Id, new(["x"]) { Node = "one" }, Cancel);
+        var choice = transport.ChooseAsync(Id, new(["x"]) { Node = "one" }, Cancellation);
 
         if (isChosen)
             Assert.Equal("cp1", await choice);
@@ -112,7 +112,7 @@ public sealed class SshTransportTests : IDisposable
         using var input = new MemoryStream("hello\n"u8.ToArray());
         using var output = new MemoryStream();
 
-        await transport.RelayAsync(Id, "cp1", input, output, Cancel);
+        await transport.RelayAsync(Id, "cp1", input, output, Cancellation);
 
         Assert.Equal(printed, Encoding.UTF8.GetString(output.ToArray()));
         Assert.Equal(isCopied, File.Exists(_host.Paths.At($"{RemoteJobPaths.WorkPrefix}{Id}/cpctl")));
@@ -125,7 +125,7 @@ public sealed class SshTransportTests : IDisposable
     {
         var command = new RemoteCommand(["x"]) { Avoided = ["cp1"], Preferred = holder is null ? [] : [holder] };
 
-        Assert.Equal(name, await (await TransportAsync()).ChooseAsync(Id, command, Cancel));
+        Assert.Equal(name, await (await TransportAsync()).ChooseAsync(Id, command, Cancellation));
     }
 
     [Fact]
@@ -135,7 +135,7 @@ public sealed class SshTransportTests : IDisposable
         Directory.CreateDirectory(_host.Paths.At("usr/bin"));
         await TestScript.WriteAsync(_host.Paths.At("usr/bin/cpctl"), "[ $# = 3 ] || exit 126");
 
-        var error = await Assert.ThrowsAsync<CpctlException>(() => transport.RelayAsync(Id, "cp1", Stream.Null, Stream.Null, Cancel));
+        var error = await Assert.ThrowsAsync<CpctlException>(() => transport.RelayAsync(Id, "cp1", Stream.Null, Stream.Null, Cancellation));
 
         Assert.Contains("noexec", error.Why, StringComparison.Ordinal);
     }
@@ -159,7 +159,7 @@ public sealed class SshTransportTests : IDisposable
               - {address: two, role: control-plane, name: second}
             """
         );
-        return new SshTransport(await HostsFile.ReadAsync(file, Cancel), await SshAsync(), TimeProvider.System)
+        return new SshTransport(await HostsFile.ReadAsync(file, Cancellation), await SshAsync(), TimeProvider.System)
         {
             Root = _host.Paths.Root,
             Cluster = cluster,

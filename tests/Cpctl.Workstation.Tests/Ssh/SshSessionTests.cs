@@ -11,8 +11,6 @@ public sealed class SshSessionTests : IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("cpctl-ssh-");
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     public void Dispose() => _folder.Delete(recursive: true);
 
     [Theory]
@@ -25,7 +23,7 @@ public sealed class SshSessionTests : IDisposable
     {
         using var session = await OpenAsync();
 
-        var result = await session.RunAsync(new RemoteScript("printf '<%s>' \"$@\"", argument), Cancel);
+        var result = await session.RunAsync(new RemoteScript("printf '<%s>' \"$@\"", argument), Cancellation);
 
         Assert.Equal(new RemoteScriptResult(0, $"<{argument}>\n", ""), result);
     }
@@ -36,8 +34,8 @@ public sealed class SshSessionTests : IDisposable
         using var session = await OpenAsync();
         var input = string.Concat(Enumerable.Repeat("echo executed\n", 100_000));
 
-        var failed = await session.RunAsync(new RemoteScript("echo no >&2; false; echo continued").With(input), Cancel);
-        var next = await session.RunAsync(new RemoteScript("wc -c").With(input), Cancel);
+        var failed = await session.RunAsync(new RemoteScript("echo no >&2; false; echo continued").With(input), Cancellation);
+        var next = await session.RunAsync(new RemoteScript("wc -c").With(input), Cancellation);
 
         Assert.Equal(new RemoteScriptResult(1, "", "no\n"), failed);
         Assert.Equal(new RemoteScriptResult(0, $"{input.Length}\n", ""), next);
@@ -48,8 +46,8 @@ public sealed class SshSessionTests : IDisposable
     {
         using var session = await OpenAsync();
 
-        var first = await Assert.ThrowsAsync<CpctlException>(() => session.RunAsync(new RemoteScript("kill $$"), Cancel));
-        var later = await Assert.ThrowsAsync<CpctlException>(() => session.RunAsync(new RemoteScript("true"), Cancel));
+        var first = await Assert.ThrowsAsync<CpctlException>(() => session.RunAsync(new RemoteScript("kill $$"), Cancellation));
+        var later = await Assert.ThrowsAsync<CpctlException>(() => session.RunAsync(new RemoteScript("true"), Cancellation));
 
         Assert.Equal((ExitCode.Unreachable, ExitCode.Unreachable), (first.Code, later.Code));
     }
@@ -61,10 +59,10 @@ public sealed class SshSessionTests : IDisposable
         var (target, hash) = (Path.Combine(_folder.FullName, "in", "file"), Convert.ToHexStringLower(SHA256.HashData("whole"u8)));
         var receive = HostScripts.Named("receive", target, "600", hash);
 
-        Assert.Equal(1, (await session.RunAsync(receive.With("who"), Cancel)).ExitCode);
+        Assert.Equal(1, (await session.RunAsync(receive.With("who"), Cancellation)).ExitCode);
         Assert.Empty(Directory.GetFiles(Path.GetDirectoryName(target)!));
-        Assert.Equal(0, (await session.RunAsync(receive.With("whole"), Cancel)).ExitCode);
-        Assert.Equal("whole", await File.ReadAllTextAsync(target, Cancel));
+        Assert.Equal(0, (await session.RunAsync(receive.With("whole"), Cancellation)).ExitCode);
+        Assert.Equal("whole", await File.ReadAllTextAsync(target, Cancellation));
     }
 
     [Fact]
@@ -73,13 +71,13 @@ public sealed class SshSessionTests : IDisposable
         using var session = await OpenAsync();
         var (source, target) = (Path.Combine(_folder.FullName, "source"), Path.Combine(_folder.FullName, "target"));
         var receive = HostScripts.Named("receive", target, "755", "", new Uri(source).AbsoluteUri);
-        await File.WriteAllTextAsync($"{source}.sha256", $"{Convert.ToHexStringLower(SHA256.HashData("whole"u8))}  source\n", Cancel);
+        await File.WriteAllTextAsync($"{source}.sha256", $"{Convert.ToHexStringLower(SHA256.HashData("whole"u8))}  source\n", Cancellation);
 
-        await File.WriteAllTextAsync(source, "other", Cancel);
-        Assert.Contains("checksum", (await session.RunAsync(receive, Cancel)).Error, StringComparison.Ordinal);
-        await File.WriteAllTextAsync(source, "whole", Cancel);
-        Assert.Equal(0, (await session.RunAsync(receive, Cancel)).ExitCode);
-        Assert.Equal("whole", await File.ReadAllTextAsync(target, Cancel));
+        await File.WriteAllTextAsync(source, "other", Cancellation);
+        Assert.Contains("checksum", (await session.RunAsync(receive, Cancellation)).Error, StringComparison.Ordinal);
+        await File.WriteAllTextAsync(source, "whole", Cancellation);
+        Assert.Equal(0, (await session.RunAsync(receive, Cancellation)).ExitCode);
+        Assert.Equal("whole", await File.ReadAllTextAsync(target, Cancellation));
     }
 
     [Theory]
@@ -106,9 +104,9 @@ public sealed class SshSessionTests : IDisposable
     public async Task JumpHosts_OfTheConfiguration_EachGetOurOptions(string jumps, int hops, string part)
     {
         var options = new SshOptions(Path.Combine(_folder.FullName, "config"), AcceptsNewKeys: true);
-        await File.WriteAllTextAsync(options.ConfigFile!, $"Host inner\n  ProxyJump {jumps}\n", Cancel);
+        await File.WriteAllTextAsync(options.ConfigFile!, $"Host inner\n  ProxyJump {jumps}\n", Cancellation);
 
-        var route = string.Concat(await ProxyJumpTranslator.ArgumentsAsync(new SshTarget("inner"), options, Cancel));
+        var route = string.Concat(await ProxyJumpTranslator.ArgumentsAsync(new SshTarget("inner"), options, Cancellation));
 
         Assert.Equal(hops, route.Split("-oStrictHostKeyChecking=accept-new").Length - 1);
         Assert.Contains(part, route, StringComparison.Ordinal);
@@ -118,6 +116,6 @@ public sealed class SshSessionTests : IDisposable
     {
         var ssh = $"printf 'a banner'; echo 'error: noise' >&2; PATH={_folder.FullName}:$PATH exec sh";
         var options = await TestScript.WriteSshAsync(_folder.FullName, ssh);
-        return await SshSession.OpenAsync(new SshTarget("host"), options, TimeProvider.System, Cancel);
+        return await SshSession.OpenAsync(new SshTarget("host"), options, TimeProvider.System, Cancellation);
     }
 }

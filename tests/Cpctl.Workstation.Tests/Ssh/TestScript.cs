@@ -5,13 +5,11 @@ namespace Cpctl.Workstation.Tests.Ssh;
 
 internal static class TestScript
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     /// <summary>
     /// Another process writes the script: a file that this one has open for writing can't be executed by a parallel test.
     /// </summary>
     public static Task<ProgramRunResult> WriteAsync(string path, string script) =>
-        ProgramRunResult.RunAsync("sh", ["-c", "printf '#!/bin/sh\\n%s\\n' \"$1\" >\"$0\"; chmod +x \"$0\"", path, script], Cancel);
+        ProgramRunResult.RunAsync("sh", ["-c", "printf '#!/bin/sh\\n%s\\n' \"$1\" >\"$0\"; chmod +x \"$0\"", path, script], Cancellation);
 
     /// <summary>Writes a script in place of ssh into a folder, beside a sudo that only runs its command.</summary>
     public static async Task<SshOptions> WriteSshAsync(string folder, string script)

@@ -19,8 +19,6 @@ public sealed class InitialConfigPlannerTests : IDisposable
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("cpctl-starter-");
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     public void Dispose() => _folder.Delete(recursive: true);
 
     [Theory]
@@ -126,7 +124,11 @@ public sealed class InitialConfigPlannerTests : IDisposable
             }
             """;
 
-        var run = await ProgramRunResult.RunAsync("sh", ["-c", $"{programs}\n{HostScripts.Named("environment").ToSubshell()}"], Cancel);
+        var run = await ProgramRunResult.RunAsync(
+            "sh",
+            ["-c", $"{programs}\n{HostScripts.Named("environment").ToSubshell()}"],
+            Cancellation
+        );
 
         var facts = HostSurveyResult.Parse(run.Output, DateTimeOffset.UnixEpoch);
         Assert.Equal("10.0.0.1/24 fd00::1/64", facts["links"]);
@@ -156,7 +158,7 @@ public sealed class InitialConfigPlannerTests : IDisposable
     private async Task<ClusterFile> ReadAsync(StarterConfigGenerator settings)
     {
         var path = Path.Combine(_folder.FullName, "cluster.yaml");
-        await File.WriteAllTextAsync(path, settings.Render(), Cancel);
-        return await ClusterFile.ReadAsync(path, Cancel);
+        await File.WriteAllTextAsync(path, settings.Render(), Cancellation);
+        return await ClusterFile.ReadAsync(path, Cancellation);
     }
 }

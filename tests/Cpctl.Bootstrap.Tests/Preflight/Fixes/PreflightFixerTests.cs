@@ -24,24 +24,24 @@ public sealed class PreflightFixerTests : IDisposable
         TemporaryNode.Write(_node.Paths.At("etc/fstab"), Fstab);
         TemporaryNode.Write(_node.Paths.At("etc/cni/net.d/10-calico.conflist"), "{}");
 
-        var preview = await Fixes.PreviewAsync(Subject(), Token);
-        Assert.Equal("0\n", await File.ReadAllTextAsync(forward, Token));
-        Assert.Equal(preview, await Fixes.RunAsync(Subject(), Token));
+        var preview = await Fixes.PreviewAsync(Subject(), Cancellation);
+        Assert.Equal("0\n", await File.ReadAllTextAsync(forward, Cancellation));
+        Assert.Equal(preview, await Fixes.RunAsync(Subject(), Cancellation));
 
-        Assert.Equal("1", await File.ReadAllTextAsync(forward, Token));
+        Assert.Equal("1", await File.ReadAllTextAsync(forward, Cancellation));
         Assert.Contains("net.ipv4.ip_forward = 1\n", Read("etc/sysctl.d/cpctl.conf"), StringComparison.Ordinal);
         Assert.Equal(Fstab.Replace("UUID=5e", "# cpctl preflight --fix: UUID=5e", StringComparison.Ordinal), Read("etc/fstab"));
         Assert.Equal(Fstab, Read("etc/fstab.before-cpctl"));
         Assert.Empty(Directory.EnumerateFiles(_node.Paths.At("etc/cni/net.d")));
         Assert.Single(Directory.EnumerateFiles(_node.Paths.ArchiveDirectory));
-        Assert.Empty(await Fixes.RunAsync(Subject(), Token));
+        Assert.Empty(await Fixes.RunAsync(Subject(), Cancellation));
     }
 
     [Fact]
     public async Task Run_ProgramMissing_SaysSoAndDoesTheRest()
     {
         Directory.CreateDirectory(_node.Paths.At("proc/sys/net"));
-        var done = await Fixes.RunAsync(Subject(), Token);
+        var done = await Fixes.RunAsync(Subject(), Cancellation);
         Assert.Equal("kernel-modules: could not load the kernel module br_netfilter: modprobe is not installed", done[0]);
         Assert.Equal("br_netfilter\n", Read("etc/modules-load.d/cpctl.conf"));
     }
@@ -50,10 +50,10 @@ public sealed class PreflightFixerTests : IDisposable
     public async Task Run_NetworkManager_IsToldOnceAndKeepsWhatItWasTold()
     {
         _host.Processes.Add(new RunningProcess(7, ["/usr/sbin/NetworkManager"]));
-        Assert.Equal(2, (await Fixes.RunAsync(Subject(), Token)).Count);
+        Assert.Equal(2, (await Fixes.RunAsync(Subject(), Cancellation)).Count);
         var written = Read("etc/NetworkManager/conf.d/cpctl.conf");
         Assert.StartsWith("[keyfile]\nunmanaged-devices+=interface-name:", written, StringComparison.Ordinal);
-        Assert.Empty(await Fixes.PreviewAsync(Subject(), Token));
+        Assert.Empty(await Fixes.PreviewAsync(Subject(), Cancellation));
     }
 
     [Theory]
@@ -63,10 +63,8 @@ public sealed class PreflightFixerTests : IDisposable
     {
         _host.HasSwap = true;
         TemporaryNode.Write(_node.Paths.At("etc/fstab"), Fstab);
-        Assert.Empty(await Fixes.PreviewAsync(Subject() with { KubeletFailsOnSwap = failsOnSwap, Ignored = [ignored] }, Token));
+        Assert.Empty(await Fixes.PreviewAsync(Subject() with { KubeletFailsOnSwap = failsOnSwap, Ignored = [ignored] }, Cancellation));
     }
-
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     private PreflightFixer Fixes => new(_host, TimeProvider.System);
 

@@ -56,7 +56,7 @@ public sealed class ChangedObjectsTests
             _ => Plain,
         };
 
-        Assert.Equal(remaining, (await _sut.RemainingAsync(_case.Context, HookCase.Token)).SingleOrDefault()?.What);
+        Assert.Equal(remaining, (await _sut.RemainingAsync(_case.Context, Cancellation)).SingleOrDefault()?.What);
     }
 
     /// <summary>Should a release store a resource elsewhere, its objects are not lost with the key.</summary>
@@ -65,7 +65,7 @@ public sealed class ChangedObjectsTests
     {
         _etcd.Prefixes["/registry/moved/configmaps/default/a"] = Old;
 
-        var use = Assert.Single(await _sut.RemainingAsync(_case.Context, HookCase.Token));
+        var use = Assert.Single(await _sut.RemainingAsync(_case.Context, Cancellation));
 
         Assert.StartsWith("/registry/moved/configmaps/default/a in etcd,", use.What, StringComparison.Ordinal);
         Assert.False(use.CanBeReplaced);
@@ -81,7 +81,7 @@ public sealed class ChangedObjectsTests
         Store("apps", "v1", "deployments", "default", "b");
         Store("example.org", "v1", "widgets", null, "c");
 
-        await _sut.ReplaceAsync(_case.Context, _ => Task.CompletedTask, HookCase.Token);
+        await _sut.ReplaceAsync(_case.Context, _ => Task.CompletedTask, Cancellation);
 
         Assert.Equal(
             [
@@ -99,9 +99,9 @@ public sealed class ChangedObjectsTests
         _case.Kubernetes.Raw["/apis/example.org/v1"] = Resources("gadgets");
         _etcd.Prefixes["/registry/example.org/widgets/c"] = Plain;
 
-        await _sut.ReplaceAsync(_case.Context, _ => Task.CompletedTask, HookCase.Token);
+        await _sut.ReplaceAsync(_case.Context, _ => Task.CompletedTask, Cancellation);
 
-        var use = Assert.Single(await _sut.RemainingAsync(_case.Context, HookCase.Token));
+        var use = Assert.Single(await _sut.RemainingAsync(_case.Context, Cancellation));
         Assert.Equal("1 of 2 objects: widgets.example.org c (the API server does not serve its resource)", use.What);
     }
 

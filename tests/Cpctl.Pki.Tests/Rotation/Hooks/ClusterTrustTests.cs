@@ -28,8 +28,6 @@ public sealed class ClusterTrustTests : IDisposable
         _sut = new ClusterCaRotationHooks(_api, new WorkerTrustStateReader(_api, () => [], () => _cached), _time);
     }
 
-    private static CancellationToken Token => TestContext.Current.CancellationToken;
-
     public void Dispose() => _node.Dispose();
 
     [Fact]
@@ -39,7 +37,7 @@ public sealed class ClusterTrustTests : IDisposable
         _api.Put(ResourceTypes.ControlPlaneNodes, NodeObjects.Worker("w2"));
         _api.Put(ResourceTypes.Nodes, new KubeNode { Metadata = new ObjectMeta { Name = "cp1" } });
         _api.Put(ResourceTypes.ControlPlaneNodes, NodeObjects.ControlPlane("cp1"));
-        var others = await _sut.OthersAsync(Context(_published), Token);
+        var others = await _sut.OthersAsync(Context(_published), Cancellation);
         Assert.Equal(["w1", "w2"], others.Select(other => other.Name).Order(StringComparer.Ordinal));
         Assert.All(others, other => Assert.Null(other.Accepts));
     }
@@ -51,7 +49,7 @@ public sealed class ClusterTrustTests : IDisposable
         var status = Reporting(ring.Active, ring.Next);
         status.Certificates = [new CertificateStatus { Name = "kubelet", SignedBy = ring.Active }];
         _api.Put(ResourceTypes.ControlPlaneNodes, NodeObjects.Worker("w1", status));
-        var worker = Assert.Single(await _sut.OthersAsync(Context(_published), Token));
+        var worker = Assert.Single(await _sut.OthersAsync(Context(_published), Cancellation));
         Assert.True(worker.IsReadyFor(ring.Next!));
         Assert.False(worker.HasMovedTo(ring.Next!));
     }
@@ -68,11 +66,11 @@ public sealed class ClusterTrustTests : IDisposable
         };
         var context = Context(_line.Activate(_published));
         _cached.Add(NodeObjects.Worker("w1"));
-        Assert.Equal("w1", Assert.Single(await _sut.OthersAsync(context, Token)).Name);
+        Assert.Equal("w1", Assert.Single(await _sut.OthersAsync(context, Cancellation)).Name);
         Assert.Equal(0, lists);
 
         _cached[0] = NodeObjects.Worker("w1", Reporting(context.KeyRing.Active));
-        Assert.Equal("uncached", Assert.Single(await _sut.OthersAsync(context, Token)).Name);
+        Assert.Equal("uncached", Assert.Single(await _sut.OthersAsync(context, Cancellation)).Name);
         Assert.Equal(2, lists);
     }
 
@@ -81,16 +79,16 @@ public sealed class ClusterTrustTests : IDisposable
     {
         Copy("default", _node.Signers.Cluster.Bundle);
         Copy("kube-system", _node.Signers.Cluster.Bundle);
-        var behind = Assert.Single(await _sut.OthersAsync(Context(_published), Token));
+        var behind = Assert.Single(await _sut.OthersAsync(Context(_published), Cancellation));
         Assert.Contains("kube-root-ca.crt and 1 more", behind.Name, StringComparison.Ordinal);
         Assert.False(behind.IsReadyFor(_line.Of(_published).Next!));
 
         Copy("default", _published.Cluster.Bundle);
         Copy("kube-system", _published.Cluster.Bundle);
-        Assert.Empty(await _sut.OthersAsync(Context(_published), Token));
+        Assert.Empty(await _sut.OthersAsync(Context(_published), Cancellation));
 
         var dropped = _line.Drop(_line.Activate(_published));
-        Assert.Contains(await _sut.OthersAsync(Context(dropped), Token), other =>
+        Assert.Contains(await _sut.OthersAsync(Context(dropped), Cancellation), other =>
             other.Name.Contains("kube-root-ca.crt", StringComparison.Ordinal)
         );
     }
@@ -110,7 +108,7 @@ public sealed class ClusterTrustTests : IDisposable
                 },
             }
         );
-        Assert.Equal("Secret default/default-token-x", Assert.Single(await _sut.OthersAsync(Context(_published), Token)).Name);
+        Assert.Equal("Secret default/default-token-x", Assert.Single(await _sut.OthersAsync(Context(_published), Cancellation)).Name);
     }
 
     [Fact]
@@ -118,8 +116,8 @@ public sealed class ClusterTrustTests : IDisposable
     {
         var info = ClusterInfo.Of("kubernetes", "10.0.0.1:6443", _node.Signers.Cluster.Bundle, _node.Signers.ClusterId);
         _api.Put(ResourceTypes.ConfigMaps, info.Deserialize(ResourceTypes.ConfigMaps.Json)!);
-        await _sut.PublishAsync(Context(_published), Token);
-        var stored = await _api.TryGetAsync(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name, Token);
+        await _sut.PublishAsync(Context(_published), Cancellation);
+        var stored = await _api.TryGetAsync(ResourceTypes.ConfigMaps, ClusterInfo.Namespace, ClusterInfo.Name, Cancellation);
         Assert.Equal(_published.Cluster.Bundle, ClusterInfo.AuthoritiesOf(stored));
         Assert.Equal(_node.Signers.ClusterId.ToString(), stored!.Data!["clusterId"]);
         Assert.Contains("https://10.0.0.1:6443", stored.Data["kubeconfig"], StringComparison.Ordinal);
@@ -134,7 +132,7 @@ public sealed class ClusterTrustTests : IDisposable
         var context = Context(_line.Activate(_published));
         context = context with { Rotation = context.Rotation with { MovedAt = _time.GetUtcNow() } };
         _time.Advance(TimeSpan.FromMinutes(minutes));
-        Assert.Equal(uses, (await _sut.RemainingAsync(context, Token)).Count);
+        Assert.Equal(uses, (await _sut.RemainingAsync(context, Cancellation)).Count);
     }
 
     private ControlPlaneNodeStatus Reporting(string active, string? next = null)

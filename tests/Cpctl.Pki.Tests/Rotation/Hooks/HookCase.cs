@@ -46,7 +46,5 @@ internal sealed class HookCase
 
     internal RotationContext Context { get; }
 
-    internal static CancellationToken Token => TestContext.Current.CancellationToken;
-
-    internal Task<Secret> MakeAsync(Secret secret) => Kubernetes.CreateAsync(ResourceTypes.Secrets, secret, Token);
+    internal Task<Secret> MakeAsync(Secret secret) => Kubernetes.CreateAsync(ResourceTypes.Secrets, secret, Cancellation);
 }

@@ -98,7 +98,7 @@ public sealed class ReencryptionHooksTests
     {
         var before = await StoreAsync("a", Old, immutable: true);
         await ReplaceAsync();
-        var after = await _case.Kubernetes.TryGetAsync(ResourceTypes.Secrets, "default", "a", HookCase.Token);
+        var after = await _case.Kubernetes.TryGetAsync(ResourceTypes.Secrets, "default", "a", Cancellation);
         Assert.Equal(before.Data!["value"], after!.Data!["value"]);
         Assert.Equal((before.Metadata.Uid, before.Immutable), (after.Metadata.Uid, after.Immutable));
     }
@@ -161,7 +161,7 @@ public sealed class ReencryptionHooksTests
         await Assert.ThrowsAsync<InvalidDataException>(RemainingAsync);
     }
 
-    private Task<IReadOnlyList<RetiredKeyUse>> RemainingAsync() => _sut.RemainingAsync(_case.Context, HookCase.Token);
+    private Task<IReadOnlyList<RetiredKeyUse>> RemainingAsync() => _sut.RemainingAsync(_case.Context, Cancellation);
 
     private Task ReplaceAsync() =>
         _sut.ReplaceAsync(
@@ -171,7 +171,7 @@ public sealed class ReencryptionHooksTests
                 _told.Add(phrase);
                 return Task.CompletedTask;
             },
-            HookCase.Token
+            Cancellation
         );
 
     private async Task<Secret> StoreAsync(string name, string encrypted, bool? immutable = null)

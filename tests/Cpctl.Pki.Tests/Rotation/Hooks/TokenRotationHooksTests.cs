@@ -92,9 +92,9 @@ public sealed class TokenRotationHooksTests
     private static string Claims(string secret) =>
         $$"""{"iss":"kubernetes/serviceaccount","kubernetes.io/serviceaccount/namespace":"default","kubernetes.io/serviceaccount/secret.name":"{{secret}}"}""";
 
-    private Task<IReadOnlyList<RetiredKeyUse>> RemainingAsync() => _sut.RemainingAsync(_case.Context, HookCase.Token);
+    private Task<IReadOnlyList<RetiredKeyUse>> RemainingAsync() => _sut.RemainingAsync(_case.Context, Cancellation);
 
-    private Task ReplaceAsync() => _sut.ReplaceAsync(_case.Context, _ => Task.CompletedTask, HookCase.Token);
+    private Task ReplaceAsync() => _sut.ReplaceAsync(_case.Context, _ => Task.CompletedTask, Cancellation);
 
     private Task<Secret> StoreAsync(string name, string claims, PrivateKey key) =>
         _case.MakeAsync(LegacyServiceAccountTokenTests.Secret(LegacyServiceAccountTokenTests.Token(claims, key), name));

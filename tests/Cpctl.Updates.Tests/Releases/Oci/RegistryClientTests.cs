@@ -27,8 +27,6 @@ public sealed class RegistryClientTests : IDisposable
     private readonly ConcurrentQueue<string> _requests = new();
     private readonly List<IDisposable> _owned = [];
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     public void Dispose() => _owned.ForEach(one => one.Dispose());
 
     [Theory]
@@ -41,7 +39,7 @@ public sealed class RegistryClientTests : IDisposable
     {
         var registry = Registry(WithTokens(_ => Response(200, """{"token": "t"}"""), challenge), Login, push);
 
-        Assert.NotNull(await registry.ManifestAsync("etcd", "3", Cancel));
+        Assert.NotNull(await registry.ManifestAsync("etcd", "3", Cancellation));
         var asked = Assert.Single(_requests, request => Is(request, "GET /token"));
         Assert.StartsWith($"GET /token?service=test&{scopes} ", Uri.UnescapeDataString(asked), StringComparison.Ordinal);
         Assert.Contains(Basic, asked, StringComparison.Ordinal);
@@ -55,7 +53,7 @@ public sealed class RegistryClientTests : IDisposable
             push: true
         );
 
-        Assert.NotNull(await registry.ManifestAsync("etcd", "3", Cancel));
+        Assert.NotNull(await registry.ManifestAsync("etcd", "3", Cancellation));
     }
 
     [Theory]
@@ -68,7 +66,7 @@ public sealed class RegistryClientTests : IDisposable
             """{"auths": {"HOST": {"auth": "dTpwdw==", "identitytoken": "refresh"}}}"""
         );
 
-        Assert.NotNull(await registry.ManifestAsync("etcd", "3", Cancel));
+        Assert.NotNull(await registry.ManifestAsync("etcd", "3", Cancellation));
         var asked = _requests.Where(request => Has(request, " /token")).ToList();
         Assert.Equal(methods, string.Join(' ', asked.Select(request => request.Split(' ')[0])));
         Assert.EndsWith(
@@ -90,7 +88,7 @@ public sealed class RegistryClientTests : IDisposable
         if (script is not null)
         {
             var file = Path.Combine(folder.FullName, $"docker-credential-{helper}");
-            await File.WriteAllTextAsync(file, $"#!/bin/sh\ncase \"$1 $(cat)\" in 'get 127.0.0.1:'*) {script};; esac\n", Cancel);
+            await File.WriteAllTextAsync(file, $"#!/bin/sh\ncase \"$1 $(cat)\" in 'get 127.0.0.1:'*) {script};; esac\n", Cancellation);
             File.SetUnixFileMode(file, UnixFileMode.UserRead | UnixFileMode.UserExecute);
         }
 
@@ -101,11 +99,11 @@ public sealed class RegistryClientTests : IDisposable
         Environment.SetEnvironmentVariable("PATH", $"{path}:{folder.FullName}");
         try
         {
-            Assert.NotNull(await registry.ManifestAsync("public", "3", Cancel));
+            Assert.NotNull(await registry.ManifestAsync("public", "3", Cancellation));
             if (why is null)
-                Assert.NotNull(await registry.ManifestAsync("etcd", "3", Cancel));
+                Assert.NotNull(await registry.ManifestAsync("etcd", "3", Cancellation));
             else
-                await FailsAsync(why, registry.ManifestAsync("etcd", "3", Cancel));
+                await FailsAsync(why, registry.ManifestAsync("etcd", "3", Cancellation));
         }
         finally
         {
@@ -126,15 +124,18 @@ public sealed class RegistryClientTests : IDisposable
         );
         using var content = new MemoryStream();
 
-        await registry.ReadBlobAsync("etcd", Blob, content, Cancel);
+        await registry.ReadBlobAsync("etcd", Blob, content, Cancellation);
 
         Assert.Equal("blob"u8, content.ToArray());
-        await FailsAsync("does not use https", registry.ManifestAsync("etcd", "3", Cancel));
+        await FailsAsync("does not use https", registry.ManifestAsync("etcd", "3", Cancellation));
     }
 
     [Fact]
     public Task Redirect_Loop_Ends() =>
-        FailsAsync("more than 10 times", Registry(_ => Response(302, headers: "Location: /a\r\n")).ManifestAsync("etcd", "3", Cancel));
+        FailsAsync(
+            "more than 10 times",
+            Registry(_ => Response(302, headers: "Location: /a\r\n")).ManifestAsync("etcd", "3", Cancellation)
+        );
 
     [Theory]
     [InlineData("7?_state=a%2Bb%3D", "/other/uploads/7?_state=a%2Bb%3D&digest=")]
@@ -153,7 +154,7 @@ public sealed class RegistryClientTests : IDisposable
             Login
         );
 
-        await registry.WriteBlobAsync("etcd", Blob, new MemoryStream([.. "blob"u8]), Cancel);
+        await registry.WriteBlobAsync("etcd", Blob, new MemoryStream([.. "blob"u8]), Cancellation);
 
         Assert.StartsWith($"PUT {expected}{Uri.EscapeDataString(Blob.Digest)} ", _requests.Last(), StringComparison.Ordinal);
     }
@@ -170,10 +171,10 @@ public sealed class RegistryClientTests : IDisposable
                 : Response(200, Is(request, "GET") ? Json : "", digest)
         );
 
-        await registry.WriteManifestAsync("etcd", Manifest, "3", Cancel);
+        await registry.WriteManifestAsync("etcd", Manifest, "3", Cancellation);
 
         var other = OciManifest.Read("etcd", "3", Encoding.UTF8.GetBytes(Json + " "));
-        var error = await FailsAsync("PRECONDITION: immutable", registry.WriteManifestAsync("etcd", other, "3", Cancel));
+        var error = await FailsAsync("PRECONDITION: immutable", registry.WriteManifestAsync("etcd", other, "3", Cancellation));
         Assert.EndsWith("etcd:3 can't be replaced", error.What, StringComparison.Ordinal);
     }
 
@@ -187,7 +188,7 @@ public sealed class RegistryClientTests : IDisposable
     [InlineData(429, "slow\ndown\u001b", @"(slow\ndown\u001b)")]
     [InlineData(400, """{"errors": [7, null]}""", "400 BadRequest")]
     public Task Failure_Body_IsQuoted(int status, string body, string why) =>
-        FailsAsync(why, Registry(_ => Response(status, body)).ManifestAsync("etcd", "3", Cancel));
+        FailsAsync(why, Registry(_ => Response(status, body)).ManifestAsync("etcd", "3", Cancellation));
 
     [Theory]
     [InlineData("https://registry.example.org")]
@@ -217,7 +218,7 @@ public sealed class RegistryClientTests : IDisposable
 
         var error = await FailsAsync(
             "410 Gone",
-            Remote(credentials: null).IndexAt($"http://u:pw@{server.Host}/index.json").ReadAsync(Cancel)
+            Remote(credentials: null).IndexAt($"http://u:pw@{server.Host}/index.json").ReadAsync(Cancellation)
         );
 
         Assert.DoesNotContain(":pw@", error.Message, StringComparison.Ordinal);
