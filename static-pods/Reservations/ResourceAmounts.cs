@@ -64,7 +64,7 @@ public readonly record struct ResourceAmounts(long Cpu, long Memory, long Pods)
             ),
             [.. var rest, var unit] when "num kMGTPE".IndexOf(unit, StringComparison.Ordinal) is >= 0 and var index => (
                 rest,
-                (decimal)Math.Pow(1000, index - 3)
+                decimal.Parse($"1e{3 * (index - 3)}", NumberStyles.Float, CultureInfo.InvariantCulture)
             ),
             _ => (quantity, 1m),
         };

@@ -13,6 +13,7 @@ public sealed class NodeCapacityTests
     [InlineData("2", 1000, 2000)]
     [InlineData("0.5", 1000, 500)]
     [InlineData("100u", 1000, 1)]
+    [InlineData("2000000n", 1000, 2)]
     [InlineData("129e6", 1, 129_000_000)]
     [InlineData("129M", 1, 129_000_000)]
     [InlineData("1.5Gi", 1, 1536 * Mi)]

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json.Nodes;
 
 namespace Cpctl.Api.Contract.Configuration;
@@ -40,12 +41,7 @@ internal sealed class SchemaNode(JsonObject schema)
 
     public SchemaNode? Property(string name) => schema["properties"]?[name] is JsonObject property ? new(property) : null;
 
-    // Reads a numeric schema keyword, which the YAML reader stores as a long if it is whole, and otherwise as a double.
+    // Reads a numeric schema keyword by its text: a cast from double would turn 0.02 into 0.0200000000000000004.
     private decimal? Number(string keyword) =>
-        schema[keyword]?.AsValue() switch
-        {
-            null => null,
-            var value when value.TryGetValue(out long whole) => whole,
-            var value => (decimal)value.GetValue<double>(),
-        };
+        schema[keyword] is { } value ? decimal.Parse(value.ToJsonString(), NumberStyles.Float, CultureInfo.InvariantCulture) : null;
 }
