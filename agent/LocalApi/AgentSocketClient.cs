@@ -3,6 +3,7 @@ using System.Text.Json;
 using Cpctl.Api.Contract;
 using Cpctl.Cluster.Status;
 using Cpctl.KubeClient;
+using Cpctl.KubeClient.Http;
 using Cpctl.KubeClient.Resilience;
 using Cpctl.NodeLocal;
 
@@ -118,7 +119,7 @@ public sealed class AgentSocketClient : IDisposable
             throw new CpctlException(
                 ExitCode.Unreachable,
                 "the agent of this node does not answer",
-                $"{_socket}: {(e.InnerException ?? e).Message}",
+                $"{_socket}: {HttpFailure.Reason(e)}",
                 "Run the command as root on a node of the cluster, and check that the static pod cpctl-agent is running (crictl ps)."
             );
         }

@@ -1,5 +1,6 @@
 using System.Net.Security;
 using Cpctl.KubeClient;
+using Cpctl.KubeClient.Http;
 
 namespace Cpctl.Agent.Observing;
 
@@ -32,9 +33,7 @@ public sealed class HealthEndpointProbe : IDisposable
         }
         catch (Exception e) when (e is HttpRequestException or TaskCanceledException && !cancellationToken.IsCancellationRequested)
         {
-            return e is TaskCanceledException
-                ? $"{url} does not answer in time"
-                : $"{url} does not answer: {(e.InnerException ?? e).Message}";
+            return e is TaskCanceledException ? $"{url} does not answer in time" : $"{url} does not answer: {HttpFailure.Reason(e)}";
         }
     }
 

@@ -2,6 +2,7 @@ using System.Text.Json;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Resources;
 using Cpctl.KubeClient;
+using Cpctl.KubeClient.Http;
 
 namespace Cpctl.Agent.Reporting;
 
@@ -27,7 +28,7 @@ internal sealed class OperatorProbe(Func<bool> isInstalled) : IDisposable
         catch (Exception e)
             when (e is HttpRequestException or JsonException or TaskCanceledException && !cancellationToken.IsCancellationRequested)
         {
-            return new OperatorStatus { Problem = mustAnswer ? $"it does not answer: {(e.InnerException ?? e).Message}" : null };
+            return new OperatorStatus { Problem = mustAnswer ? $"it does not answer: {HttpFailure.Reason(e)}" : null };
         }
     }
 

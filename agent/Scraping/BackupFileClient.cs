@@ -1,5 +1,6 @@
 using Cpctl.KubeClient;
 using Cpctl.KubeClient.Access;
+using Cpctl.KubeClient.Http;
 using Cpctl.NodeLocal;
 
 namespace Cpctl.Agent.Scraping;
@@ -37,7 +38,7 @@ public sealed class BackupFileClient(NodePaths paths, int port)
         }
         catch (Exception e) when (e is HttpRequestException or OperationCanceledException && !cancellationToken.IsCancellationRequested)
         {
-            throw new IOException($"{url.Authority} does not answer: {(e.InnerException ?? e).Message}", e);
+            throw new IOException($"{url.Authority} does not answer: {HttpFailure.Reason(e)}", e);
         }
     }
 }

@@ -2,6 +2,7 @@ using System.Net.Security;
 using Cpctl.Agent.LocalApi;
 using Cpctl.Api.Contract.Configuration;
 using Cpctl.KubeClient;
+using Cpctl.KubeClient.Http;
 using Microsoft.AspNetCore.Http.Features;
 
 namespace Cpctl.Agent.Scraping;
@@ -67,7 +68,7 @@ internal sealed class ComponentMetricsProxy : IDisposable
         }
         catch (HttpRequestException e)
         {
-            return HttpReply.Text(502, $"{source} does not answer: {(e.InnerException ?? e).Message}");
+            return HttpReply.Text(502, $"{source} does not answer: {HttpFailure.Reason(e)}");
         }
 
         using (answer)

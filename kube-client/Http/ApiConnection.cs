@@ -138,12 +138,7 @@ internal sealed partial class ApiConnection(
     }
 
     private static string Reason(Exception exception) =>
-        exception switch
-        {
-            OperationCanceledException => "no connection in time",
-            { InnerException: { } inner } => inner.Message,
-            _ => exception.Message,
-        };
+        exception is OperationCanceledException ? "no connection in time" : HttpFailure.Reason(exception);
 
     /// <param name="refused">The transport whose credentials were rejected; null if there is none.</param>
     private async Task<ApiTransport> CurrentAsync(ApiTransport? refused, CancellationToken cancellationToken)

@@ -31,7 +31,7 @@ internal sealed class S3ErrorTranslator(S3Location location, S3Credentials crede
             _ when chain.OfType<AmazonServiceException>().FirstOrDefault(IsAnswer) is { } answer => Refused(answer),
             _ when chain.FirstOrDefault(one => one is HttpRequestException { HttpRequestError: HttpRequestError.ProxyTunnelError })
                     is { } proxy => (proxy.Message, "Check HTTPS_PROXY and HTTP_PROXY, or add the store to NO_PROXY."),
-            _ when chain.OfType<AuthenticationException>().FirstOrDefault() is { } trust => (
+            _ when chain.OfType<AuthenticationException>().LastOrDefault() is { } trust => (
                 $"the certificate of {HostName} is not trusted: {trust.Message.TrimEnd('.')}",
                 "Add its CA to caBundle, or use the host name in the certificate."
             ),

@@ -44,7 +44,9 @@ public sealed class TlsTests : IDisposable
         await using var server = Serve(new TestCertificates().Server(null, IPAddress.Loopback));
         using var sut = TestClient.Of(AccessTo(server));
 
-        await Assert.ThrowsAsync<KubernetesTransportException>(() => sut.GetRawAsync("/readyz", Eventually.Within));
+        var refused = await Assert.ThrowsAsync<KubernetesTransportException>(() => sut.GetRawAsync("/readyz", Eventually.Within));
+
+        Assert.Contains("certificate is invalid: RemoteCertificateChainErrors", refused.Message, StringComparison.Ordinal);
     }
 
     [Fact]
