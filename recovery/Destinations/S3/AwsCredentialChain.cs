@@ -45,7 +45,7 @@ internal sealed class AwsCredentialChain(string? authorities)
             AssumeRoleAWSCredentials role => $"role {role.RoleArn}",
             AssumeRoleWithWebIdentityCredentials role => $"role {role.RoleArn}",
             GenericContainerCredentials => "the role of this container",
-            BasicAWSCredentials or SessionAWSCredentials or RefreshingAWSCredentials =>
+            BasicAWSCredentials or SessionAWSCredentials or ProcessAWSCredentials or SSOAWSCredentials or LoginAWSCredentials =>
                 $"AWS profile {DefaultAWSCredentialsIdentityResolver.GetProfileName()}",
 
             // Treat any other credential type as the EC2 instance role, whose class in the AWS SDK is internal.

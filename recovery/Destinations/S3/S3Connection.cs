@@ -35,6 +35,9 @@ internal sealed class S3Connection : IDisposable
                 RetryMode = RequestRetryMode.Standard,
                 MaxErrorRetry = retries,
 
+                // The SDK's quota of retries is shared by the whole process, and three failed calls would use it up.
+                ThrottleRetries = false,
+
                 // A fixed mode keeps the SDK from querying the EC2 metadata address, which only exists on AWS.
                 DefaultConfigurationMode = DefaultConfigurationMode.Standard,
 

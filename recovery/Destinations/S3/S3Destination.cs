@@ -6,8 +6,11 @@ namespace Cpctl.Recovery.Destinations.S3;
 /// <summary>A backup destination in a bucket of any S3-compatible store.</summary>
 internal sealed class S3Destination : IBackupDestination
 {
-    /// <summary>The number of retries for an S3 request: enough to wait about a minute for a store that restarts.</summary>
-    private const int LongRetries = 6;
+    /// <summary>
+    /// The number of retries for an S3 request: enough to wait up to a minute for a store that restarts. The AWS SDK pauses for a random
+    /// part of a time that doubles from 50 ms to 20 s.
+    /// </summary>
+    internal const int LongRetries = 11;
 
     private readonly S3Connection _connection;
     private readonly TimeProvider _time;

@@ -95,7 +95,7 @@ public sealed class S3TroubleTests(S3ServerFixture fixture) : IClassFixture<S3Se
     {
         using var server = await S3Server.StartAsync();
         var content = RandomNumberGenerator.GetBytes(S3Upload.SmallestPart + 1);
-        using var destination = server.Destination("a", retries: 8);
+        using var destination = server.Destination("a", retries: S3Destination.LongRetries);
         server.Kill();
 
         var storing = destination.StoreAsync(Name, new MemoryStream(content), Cancellation);
@@ -122,6 +122,7 @@ public sealed class S3TroubleTests(S3ServerFixture fixture) : IClassFixture<S3Se
             using var refusing = server.Destination("", S3HttpClientFactory.Handler(authorities));
             var refused = await Assert.ThrowsAsync<S3Exception>(() => refusing.ListAsync(Cancellation));
             Assert.StartsWith($"the certificate of {server.Address} is not trusted: ", refused.Why, StringComparison.Ordinal);
+            Assert.DoesNotContain("inner exception", refused.Why, StringComparison.Ordinal);
             Assert.Contains("caBundle", refused.Remedy, StringComparison.Ordinal);
         }
     }
