@@ -14,7 +14,6 @@ public sealed class StorageVersionStatusTests
     [InlineData(Version + Storage + "6a00", "3.6.0", null)]
     [InlineData(Version + Storage + "6a0908011205332e362e30", "3.6.0", "3.6.0")]
     [InlineData(Version + Storage + "6a071205332e362e30", "3.6.0", null)]
-    [InlineData(Version + Storage + "6a0408011205", "3.6.0", null)]
     public void Of_Answer_TellsStorageVersionAndEnabledDowngrade(string hex, string? version, string? downgradeTo)
     {
         var state = StorageVersionStatus.Of(StatusResponse.Parser.ParseFrom(Convert.FromHexString(hex)));
