@@ -46,17 +46,13 @@ internal sealed class TerminalWriter : TextWriter
 
     public override void Write(string? value) => Plain.Write(EscapedText.OfLines(value ?? ""));
 
+    public override void WriteLine(ReadOnlySpan<char> buffer) => WriteLine(buffer.ToString());
+
     public override void WriteLine(string? value) => Plain.WriteLine(EscapedText.OfLines(value ?? ""));
 
     public override Task WriteAsync(string? value) => Plain.WriteAsync(EscapedText.OfLines(value ?? ""));
 
     public override Task WriteLineAsync(string? value) => Plain.WriteLineAsync(EscapedText.OfLines(value ?? ""));
-
-    public override Task WriteAsync(ReadOnlyMemory<char> buffer, CancellationToken cancellationToken = default) =>
-        Plain.WriteAsync(EscapedText.OfLines(buffer.ToString()), cancellationToken);
-
-    public override Task WriteLineAsync(ReadOnlyMemory<char> buffer, CancellationToken cancellationToken = default) =>
-        Plain.WriteLineAsync(EscapedText.OfLines(buffer.ToString()), cancellationToken);
 
     public override void Flush() => Plain.Flush();
 
