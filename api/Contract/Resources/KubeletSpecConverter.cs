@@ -4,10 +4,7 @@ using System.Text.Json.Serialization;
 
 namespace Cpctl.Api.Contract.Resources;
 
-/// <summary>
-/// Serializes the KubeletConfiguration fields inline, beside extraArgs and source. JsonExtensionData can't be used: it writes a JsonObject
-/// with its braces, which produces invalid JSON.
-/// </summary>
+/// <summary>Serializes the KubeletConfiguration fields inline, beside extraArgs and source.</summary>
 internal sealed class KubeletSpecConverter : JsonConverter<KubeletSpec>
 {
     private const string ExtraArgs = "extraArgs";

@@ -25,7 +25,7 @@ public sealed class BillOfMaterialsTests : IDisposable
         var bom = JsonNode.Parse(text)!;
         (await ValidateAsync(bom)).EnsureSuccess();
         var purls = bom["components"]!.AsArray().Select(component => (string?)component!["purl"]).ToArray();
-        Assert.Contains("pkg:nuget/System.CommandLine@3.0.0", purls);
+        Assert.Contains($"pkg:nuget/System.CommandLine@{Packages().Single(package => package.Id == "System.CommandLine").Version}", purls);
         Assert.Contains("pkg:deb/debian/libssl3@3.0.17-1~deb12u2?arch=amd64&distro=debian-12", purls);
 
         bom["components"]![0]!["licenses"]![0]!["license"]!["id"] = "Unheard-Of";
