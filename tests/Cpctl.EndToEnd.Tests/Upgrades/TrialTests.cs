@@ -153,6 +153,11 @@ public sealed class TrialTests(FreshNodes fresh)
                 {
                     await fresh.Installer.JoinAsync(first, [joined], cancellationToken: Cancellation);
                     await fresh.Installer.JoinAsync(first, [spare], worker: true, Cancellation);
+
+                    // A new worker is Ready for a moment before it gets the kubelet's image, and can't be promoted while it takes that.
+                    await Eventually.HoldsAsync("the worker runs its kubelet settings", Roles.Limit, async () =>
+                        (await first.GetAsync("controlplanenodes", spare.Name))["status"]?["poolKubeletId"] is null ? "it has none" : null
+                    );
                     await Eventually.HoldsAsync("the worker can be promoted", Roles.Limit, async () =>
                         await first.CpctlAsync("node", "promote", spare.Name, "--dry-run") is { ExitCode: not 0 } no ? no.Error : null
                     );
