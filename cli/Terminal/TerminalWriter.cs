@@ -9,7 +9,6 @@ namespace Cpctl.Cli.Terminal;
 /// </summary>
 internal sealed class TerminalWriter : TextWriter
 {
-    /// <summary>Without the obsolete overloads, such a call would bind to the base class's, and its values would not be escaped.</summary>
     private const string NoToken = "Pass no token: an interrupted command still reports what it has done.";
 
     public TerminalWriter(TextWriter plain)
@@ -31,6 +30,7 @@ internal sealed class TerminalWriter : TextWriter
 
     public Task WriteLineAsync(TerminalLine text) => WriteLineAsync(text.ToString());
 
+    // Without these two overloads, an interpolated string with a token would bind to the base class's, which does not escape its values.
     [Obsolete(NoToken, error: true)]
     public Task WriteAsync(TerminalLine text, CancellationToken cancellationToken) => WriteAsync(text.ToString(), cancellationToken);
 

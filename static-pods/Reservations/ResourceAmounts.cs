@@ -14,6 +14,9 @@ public readonly record struct ResourceAmounts(long Cpu, long Memory, long Pods)
 {
     private const double Mebibyte = 1 << 20;
 
+    /// <summary>The factors of the suffixes n, u, m, none, k, M, G, T, P and E.</summary>
+    private static readonly decimal[] DecimalFactors = [1e-9m, 1e-6m, 1e-3m, 1m, 1e3m, 1e6m, 1e9m, 1e12m, 1e15m, 1e18m];
+
     public static ResourceAmounts OnePod => new(0, 0, 1);
 
     /// <summary>Reads a resource list, such as a container's requests or a Node's allocatable resources.</summary>
@@ -64,7 +67,7 @@ public readonly record struct ResourceAmounts(long Cpu, long Memory, long Pods)
             ),
             [.. var rest, var unit] when "num kMGTPE".IndexOf(unit, StringComparison.Ordinal) is >= 0 and var index => (
                 rest,
-                decimal.Parse($"1e{3 * (index - 3)}", NumberStyles.Float, CultureInfo.InvariantCulture)
+                DecimalFactors[index]
             ),
             _ => (quantity, 1m),
         };
