@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using System.Text;
 using Cpctl.KubeClient;
 
@@ -12,12 +11,6 @@ public static class AtomicFile
 
     /// <summary>The age at which a temporary file counts as left behind by a killed writer, and is deleted.</summary>
     private static readonly TimeSpan LitterAge = TimeSpan.FromMinutes(10);
-
-    private static readonly EnumerationOptions LitterSearch = new()
-    {
-        MatchType = MatchType.Simple,
-        AttributesToSkip = FileAttributes.None,
-    };
 
     /// <summary>
     /// Writes <paramref name="content"/> (UTF-8, no byte-order mark) with exactly <paramref name="mode"/>, owned by root when run as root.
@@ -55,10 +48,11 @@ public static class AtomicFile
         return true;
     }
 
-    /// <summary>Deletes a file so that it does not reappear after a power loss.</summary>
+    /// <summary>Deletes a file and its temporary files, so that it does not reappear after a power loss.</summary>
     public static void Delete(string path)
     {
-        File.Delete(path);
+        foreach (var file in TemporaryFiles.Of(path).Append(path))
+            File.Delete(file);
         HostPlatform.Current.SyncDirectory(Path.GetDirectoryName(path)!);
     }
 
@@ -114,13 +108,10 @@ public static class AtomicFile
 
     private static string PrepareTemporary(string path, bool isNewName = false)
     {
-        var directory = Path.GetDirectoryName(path)!;
-        DirectoryCreator.Ensure(directory);
+        DirectoryCreator.Ensure(Path.GetDirectoryName(path)!);
         if (!isNewName)
-            RemoveLitter(directory, Path.GetFileName(path));
-
-        // Start the temporary file's name with a dot, so that the kubelet ignores it in the manifests directory.
-        return Path.Combine(directory, $".{Path.GetFileName(path)}.{RandomNumberGenerator.GetHexString(8, lowercase: true)}.tmp");
+            RemoveLitter(path);
+        return TemporaryFiles.NewFor(path);
     }
 
     private static void Replace(string temporary, string path, Action<AtomicWriteStep> reached)
@@ -187,10 +178,11 @@ public static class AtomicFile
             && content.SequenceEqual(File.ReadAllBytes(path));
     }
 
-    private static void RemoveLitter(string directory, string name)
+    /// <summary>Deletes the temporary files of <paramref name="path"/> that are too old to belong to a running writer.</summary>
+    internal static void RemoveLitter(string path)
     {
         var before = Network.Current.Time.GetUtcNow().UtcDateTime - LitterAge;
-        foreach (var leftOver in Directory.EnumerateFiles(directory, $".{name}.*.tmp", LitterSearch))
+        foreach (var leftOver in TemporaryFiles.Of(path))
         {
             if (File.GetLastWriteTimeUtc(leftOver) < before)
                 File.Delete(leftOver);

@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-
 namespace Cpctl.NodeLocal;
 
 /// <summary>Symbolic links that change from one target to another in one step.</summary>
@@ -14,7 +12,8 @@ public static class AtomicSymlink
         if (new FileInfo(path).LinkTarget == target)
             return false;
 
-        var temporary = $"{path}.{RandomNumberGenerator.GetHexString(8, lowercase: true)}.tmp";
+        AtomicFile.RemoveLitter(path);
+        var temporary = TemporaryFiles.NewFor(path);
         File.CreateSymbolicLink(temporary, target);
         if (LibC.Rename(temporary, path) is not 0 and var error)
         {

@@ -3,9 +3,15 @@ namespace Cpctl.NodeLocal;
 /// <summary>Overwrites and deletes files that hold keys. The file system or the disk may still retain overwritten blocks.</summary>
 public static class FileShredder
 {
-    /// <summary>Destroys a file, or a directory with all that it holds. A symbolic link is deleted without its target.</summary>
+    /// <summary>
+    /// Destroys a file with its <see cref="TemporaryFiles"/>, or a directory with all that it holds. A symbolic link is deleted without its
+    /// target.
+    /// </summary>
     public static void Destroy(string path)
     {
+        foreach (var unfinished in TemporaryFiles.Of(path))
+            Destroy(unfinished);
+
         if (new FileInfo(path).LinkTarget is not null)
         {
             File.Delete(path);

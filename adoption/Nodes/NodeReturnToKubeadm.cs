@@ -40,6 +40,7 @@ internal sealed class NodeReturnToKubeadm(NodeTaskContext work)
             // An adoption interrupted before it had saved kubeadm's files may have left its drop-in for etcd's service. Remove that.
             if (!File.Exists(_paths.Manifest(ComponentNames.Etcd)) && EtcdServiceUnit.Find(_paths) is { } service)
                 await service.ReleaseAsync(cancellationToken);
+            TemporaryFiles.DestroyOn(_paths);
             return;
         }
 
@@ -234,6 +235,7 @@ internal sealed class NodeReturnToKubeadm(NodeTaskContext work)
     /// <summary>Deletes cpctl's copies of keys, and archives its other files. The node's identity file is removed last.</summary>
     private void RemoveTraces()
     {
+        TemporaryFiles.DestroyOn(_paths);
         var directories = new[] { _paths.PkiDirectory, _paths.EtcdPkiDirectory, _paths.KubeletPkiDirectory }.Where(Directory.Exists);
         string[] copies =
         [

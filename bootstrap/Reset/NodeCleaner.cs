@@ -53,6 +53,7 @@ internal sealed class NodeCleaner(
         // Revert the OS settings that the NodePool made. This must come after the pods and the service that applies the settings have
         // stopped, and before the file that records the changes is archived.
         var advice = await MachineConfigReverter.RunAsync(paths, report, cancellationToken);
+        TemporaryFiles.DestroyOn(paths);
         if (destroyKeys)
         {
             // Destroy the keys before archiving: a rerun would not find keys that were already moved.
@@ -86,9 +87,8 @@ internal sealed class NodeCleaner(
         if (!Directory.Exists(paths.ManifestsDirectory))
             return;
 
-        // Leave hidden files, which belong to others such as the kubelet's package, except temporary files of an interrupted cpctl write.
-        var unfinished = Directory.GetFiles(paths.ManifestsDirectory, ".*.yaml.*.tmp");
-        foreach (var manifest in StaticPodManifestDirectory.Files(paths).Concat(unfinished))
+        // Leave hidden files, which belong to others such as the kubelet's package.
+        foreach (var manifest in StaticPodManifestDirectory.Files(paths))
             archive.Move(manifest, NameOf(manifest));
     }
 

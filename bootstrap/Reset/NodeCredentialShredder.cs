@@ -53,13 +53,14 @@ internal static class NodeCredentialShredder
                 paths.AgentKubeconfig,
                 paths.OperatorKubeconfig,
                 paths.SuperAdminKubeconfig,
-            }.Where(File.Exists),
+            }.Where(file => File.Exists(file) || TemporaryFiles.Of(file).Count > 0),
             .. FileShredder.FilesBelow(paths.SignersDirectory),
             .. new[] { paths.AdminKubeconfig }.Where(File.Exists),
         ];
 
     /// <summary>
-    /// Whether the file may contain a private key: a key, a kubeconfig, or a kubelet certificate, which is stored with its key.
+    /// Whether the file may contain a private key: a key, a kubeconfig, a kubelet certificate, which is stored with its key, or an
+    /// unfinished write.
     /// </summary>
-    private static bool HoldsKey(string file) => Path.GetExtension(file) is ".key" or ".conf" or ".pem";
+    private static bool HoldsKey(string file) => Path.GetExtension(file) is ".key" or ".conf" or ".pem" or ".tmp";
 }

@@ -26,7 +26,7 @@ public static class DemotedNodeCredentialCleaner
         string[] secrets =
         [
             .. Directory.EnumerateFileSystemEntries(paths.PkiDirectory).Where(entry => entry != trust && entry != spares.Root),
-            .. FileShredder.FilesBelow(paths.KubeadmFilesDirectory).Where(file => Path.GetExtension(file) is ".key" or ".conf"),
+            .. FileShredder.FilesBelow(paths.KubeadmFilesDirectory).Where(file => Path.GetExtension(file) is ".key" or ".conf" or ".tmp"),
             spares.SignersDirectory,
             paths.CredentialsDirectory,
             paths.EncryptionConfigDirectory,

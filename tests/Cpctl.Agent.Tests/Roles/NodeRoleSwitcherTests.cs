@@ -58,6 +58,7 @@ public sealed class NodeRoleSwitcherTests : IDisposable
     {
         Promote();
         File.Copy(_paths.AdminKubeconfig, _paths.SuperAdminKubeconfig);
+        File.Copy(_paths.AdminKubeconfig, _paths.At("etc/kubernetes/.admin.conf.0a1b2c3d.tmp"));
         Switch.Begin();
         DemotedNodeCredentialCleaner.Issue(Signers, Settings, Worker, "u1", Switch.Staging, TimeProvider.System);
         Switch.Commit(Worker, Revision.After(null, RevisionRenderer.RenderWorker(TestSpecs.Spec(), TestSpecs.Facts), highest: 1));

@@ -69,6 +69,23 @@ public sealed class NodeCleanerTests : IDisposable
         Assert.Contains("certificate", left);
     }
 
+    [Theory]
+    [InlineData("etc/kubernetes/.admin.conf.0a1b2c3d.tmp")]
+    [InlineData("etc/kubernetes/pki/etcd/.server.key.0a1b2c3d.tmp")]
+    [InlineData("etc/systemd/system/kubelet.service.d/.20-cpctl.conf.0a1b2c3d.tmp")]
+    [InlineData("var/lib/kubelet/.cpctl.env.0a1b2c3d.tmp")]
+    [InlineData("var/lib/cpctl/credentials/etcd/..1a2b3c4d/.peer.key.0a1b2c3d.tmp")]
+    [InlineData("var/lib/cpctl/machine/.sealing.key.0a1b2c3d.tmp")]
+    public async Task Run_APowerCutLeftATemporaryFile_DestroysItAndKeepsThoseOfOthers(string temporary)
+    {
+        TemporaryNode.Write(_node.Paths.At(temporary), "unfinished");
+        var foreign = TemporaryNode.Write(_node.Paths.At("etc/kubernetes/.notes.tmp"), "somebody's");
+
+        await CleanAsync(destroyKeys: true);
+
+        Assert.Equal([foreign], Directory.GetFiles(_node.Paths.Root, "*.tmp", SearchOption.AllDirectories));
+    }
+
     [Fact]
     public async Task Run_FileOfThePool_MovesToTheArchive()
     {

@@ -54,6 +54,8 @@ public sealed class InterruptedAdoptionTests(FreshNodes nodes)
             await ControlPlaneHealth.IsWholeAsync(members);
             await IsHealthyAsync(first);
 
+            // A power cut seldom hits a write, so add what it would leave.
+            await members[1].BashAsync("touch /etc/systemd/system/kubelet.service.d/.20-cpctl.conf.0a1b2c3d.tmp");
             await RunAsync(members[1], "adopt", "abort", "--yes");
             await IsKubeadmsAsync(members);
             Assert.Equal(files, await FilesAsync(all));

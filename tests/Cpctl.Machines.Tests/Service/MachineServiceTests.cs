@@ -39,6 +39,7 @@ public sealed class MachineServiceTests : IDisposable
         await _machine.GiveAsync(ConfigurationOf(dropIn, package: "1.20.1"));
         Assert.Equal(Applied, await _machine.ConfirmAsync());
         _machine.Restarts.Clear();
+        _machine.Write("/etc/shipper/.token.0a1b2c3d.tmp", "left by a power cut");
 
         Assert.Null(await _machine.ReleaseAsync());
         Assert.Null(await _machine.ReleaseAsync());
