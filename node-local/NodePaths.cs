@@ -139,6 +139,9 @@ public sealed class NodePaths
     /// </summary>
     public string KubeadmFilesDirectory => At("var/lib/cpctl/kubeadm");
 
+    /// <summary>Where the next <see cref="KubeadmFilesDirectory"/> is put together.</summary>
+    public string KubeadmStagingDirectory => At("var/lib/cpctl/kubeadm.partial");
+
     /// <summary>The working directory of <c>cpctl adopt</c> and <c>cpctl eject</c>: holds the task, its result and the binary.</summary>
     public string NodeTaskDirectory => At("var/lib/cpctl/task");
 

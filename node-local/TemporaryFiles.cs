@@ -5,15 +5,36 @@ using Cpctl.Api.Contract.Text;
 namespace Cpctl.NodeLocal;
 
 /// <summary>
-/// Names and finds the temporary files of <see cref="AtomicFile"/> and <see cref="AtomicSymlink"/>. A kill or a power cut during a write
-/// leaves one behind, with the file's content, so whatever removes cpctl's files or keys must remove these too.
+/// Names and finds cpctl's temporary files, such as those of <see cref="AtomicFile"/> and <see cref="AtomicSymlink"/>. A kill or a power
+/// cut leaves them behind, so whatever removes cpctl's files or keys must remove these too.
 /// </summary>
 public static partial class TemporaryFiles
 {
+    /// <summary>The length of ".0a1b2c3d.tmp".</summary>
+    private const int SuffixLength = 13;
+
     private static readonly EnumerationOptions WithHidden = new() { MatchType = MatchType.Simple, AttributesToSkip = FileAttributes.None };
 
+    /// <summary>Whether the path has the name of an atomic write's temporary file.</summary>
+    public static bool Includes(string path) => Name().IsMatch(Path.GetFileName(path));
+
     /// <summary>The temporary files that were to become <paramref name="path"/>.</summary>
-    public static IReadOnlyList<string> Of(string path) => Find(Path.GetDirectoryName(path), $".{Path.GetFileName(path)}.????????.tmp");
+    public static IReadOnlyList<string> Of(string path) =>
+        [
+            .. Find(Path.GetDirectoryName(path))
+                .Where(file => Path.GetFileName(file.AsSpan())[1..^SuffixLength].SequenceEqual(Path.GetFileName(path.AsSpan()))),
+        ];
+
+    /// <summary>Where an interrupted backup, test restore, adoption or ejection leaves the cluster's keys.</summary>
+    public static IReadOnlyList<string> OfInterruptedWork(NodePaths paths) =>
+        [
+            .. Directory.Exists(paths.BackupDirectory) ? Directory.GetFiles(paths.BackupDirectory) : [],
+            paths.DrillDirectory,
+            paths.OpenBackupDirectory,
+            paths.ReadBackupDirectory,
+            paths.RehearsalDirectory,
+            paths.KubeadmStagingDirectory,
+        ];
 
     /// <summary>
     /// Destroys the temporary files in the directories that stay when cpctl leaves a node. The agent and cpctl's units must have stopped.
@@ -34,7 +55,7 @@ public static partial class TemporaryFiles
             units,
             .. Directory.Exists(units) ? Directory.GetDirectories(units, "*.d") : [],
         ];
-        foreach (var file in directories.SelectMany(directory => Find(directory, ".*.tmp")))
+        foreach (var file in directories.SelectMany(Find))
             FileShredder.Destroy(file);
     }
 
@@ -42,15 +63,8 @@ public static partial class TemporaryFiles
     internal static string NewFor(string path) =>
         Path.Join(Path.GetDirectoryName(path), $".{Path.GetFileName(path)}.{RandomNumberGenerator.GetHexString(8, lowercase: true)}.tmp");
 
-    private static string[] Find(string? directory, string pattern) =>
-        Directory.Exists(directory)
-            ?
-            [
-                .. Directory
-                    .EnumerateFileSystemEntries(directory, pattern, WithHidden)
-                    .Where(file => Name().IsMatch(Path.GetFileName(file))),
-            ]
-            : [];
+    private static string[] Find(string? directory) =>
+        Directory.Exists(directory) ? [.. Directory.EnumerateFileSystemEntries(directory, ".*.tmp", WithHidden).Where(Includes)] : [];
 
     [GeneratedRegex(@"^\..+\.[0-9a-f]{8}\.tmp\z", RegexOptions.None, RegexTimeout.Milliseconds)]
     private static partial Regex Name();

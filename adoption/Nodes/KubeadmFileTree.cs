@@ -40,7 +40,7 @@ internal sealed class KubeadmFileTree(NodePaths node)
 
     public EtcdDataDirectoryAdopter EtcdData { get; } = new(node);
 
-    private string Partial => Paths.Root + ".partial";
+    private string Partial => node.KubeadmStagingDirectory;
 
     /// <summary>Returns an empty staging directory for a new tree. <see cref="CompleteAsync"/> moves it into place.</summary>
     public NodePaths Begin()

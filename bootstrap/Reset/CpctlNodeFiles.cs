@@ -36,6 +36,7 @@ public static class CpctlNodeFiles
             paths.RehearsalDirectory,
             paths.RecoveryDirectory,
             paths.KubeadmFilesDirectory,
+            paths.KubeadmStagingDirectory,
             new RecoveryFiles(paths).Finished,
             paths.NextRoleDirectory,
             paths.LocksDirectory,

@@ -28,6 +28,7 @@ internal static class NodeCredentialShredder
     /// </summary>
     private static IEnumerable<string> Files(NodePaths paths) =>
         [
+            .. TemporaryFiles.OfInterruptedWork(paths).Where(Path.Exists),
             .. FileShredder.FilesBelow(paths.EncryptionConfigDirectory),
             .. FileShredder.FilesBelow(paths.NextRoleDirectory),
             .. new[]
@@ -62,5 +63,5 @@ internal static class NodeCredentialShredder
     /// Whether the file may contain a private key: a key, a kubeconfig, a kubelet certificate, which is stored with its key, or an
     /// unfinished write.
     /// </summary>
-    private static bool HoldsKey(string file) => Path.GetExtension(file) is ".key" or ".conf" or ".pem" or ".tmp";
+    private static bool HoldsKey(string file) => Path.GetExtension(file) is ".key" or ".conf" or ".pem" || TemporaryFiles.Includes(file);
 }

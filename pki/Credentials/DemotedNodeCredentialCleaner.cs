@@ -26,7 +26,9 @@ public static class DemotedNodeCredentialCleaner
         string[] secrets =
         [
             .. Directory.EnumerateFileSystemEntries(paths.PkiDirectory).Where(entry => entry != trust && entry != spares.Root),
-            .. FileShredder.FilesBelow(paths.KubeadmFilesDirectory).Where(file => Path.GetExtension(file) is ".key" or ".conf" or ".tmp"),
+            .. FileShredder
+                .FilesBelow(paths.KubeadmFilesDirectory)
+                .Where(file => Path.GetExtension(file) is ".key" or ".conf" || TemporaryFiles.Includes(file)),
             spares.SignersDirectory,
             paths.CredentialsDirectory,
             paths.EncryptionConfigDirectory,
@@ -36,11 +38,7 @@ public static class DemotedNodeCredentialCleaner
             paths.AdminKubeconfig,
             paths.SuperAdminKubeconfig,
             paths.SignersDirectory,
-            // Delete the directory of test restores too: an interrupted test leaves the backup's keys there.
-            paths.DrillDirectory,
-            paths.OpenBackupDirectory,
-            paths.ReadBackupDirectory,
-            paths.RehearsalDirectory,
+            .. TemporaryFiles.OfInterruptedWork(paths),
         ];
         foreach (var secret in secrets)
             FileShredder.Destroy(secret);

@@ -75,6 +75,20 @@ public sealed class AtomicFileTests : IDisposable
         Assert.Equal("newest", File.ReadAllText(path));
     }
 
+    [Theory]
+    [InlineData("file")]
+    [InlineData(@"mnt-my\x2ddisk.mount")]
+    [InlineData("*")]
+    public void Delete_AfterAKilledWrite_RemovesTheTemporaryFilesOfThatNameAlone(string name)
+    {
+        File.WriteAllText(_temp.At($".{name}.0123abcd.tmp"), "half");
+        File.WriteAllText(_temp.At($".{name}.old.0123abcd.tmp"), "of another file");
+
+        AtomicFile.Delete(_temp.At(name));
+
+        Assert.Equal([_temp.At($".{name}.old.0123abcd.tmp")], Directory.GetFiles(Path.GetDirectoryName(_temp.At(name))!));
+    }
+
     [Fact]
     public void Write_OverLitterOfAKilledWriter_RemovesItOnceItIsOld()
     {

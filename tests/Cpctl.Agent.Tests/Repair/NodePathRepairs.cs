@@ -55,7 +55,7 @@ internal static class NodePathRepairs
                 "BootstrapEtcdEndpointFile BootstrapEtcdDataDirectory BackupDirectory DrillDirectory RecoveryDirectory BootstrapLock "
                 + "OpenBackupDirectory ReadBackupDirectory RehearsalDirectory "
                 + "BackupLock DrillLock FirstMachineFile KubeletProvedDirectory KubeletRestartFile KubeletTrialFile KubeletPutBackFile "
-                + "LeftMarker KubeadmFilesDirectory NodeTaskDirectory NextRoleDirectory",
+                + "LeftMarker KubeadmFilesDirectory KubeadmStagingDirectory NodeTaskDirectory NextRoleDirectory",
             ["written anew by each run of its writer"] = "AgentSocket KubeletStartedFile MachineReportFile MachineRunFile RepairReportFile",
             ["the node does not depend on it"] = "ArchiveDirectory EtcdArchiveDirectory",
             ["belongs to another program"] = "KubeletShutdownFile RuntimeSocket PodLogsDirectory CniDataDirectory SuperAdminKubeconfig",

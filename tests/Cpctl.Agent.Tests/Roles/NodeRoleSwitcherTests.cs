@@ -58,7 +58,9 @@ public sealed class NodeRoleSwitcherTests : IDisposable
     {
         Promote();
         File.Copy(_paths.AdminKubeconfig, _paths.SuperAdminKubeconfig);
-        File.Copy(_paths.AdminKubeconfig, _paths.At("etc/kubernetes/.admin.conf.0a1b2c3d.tmp"));
+        string[] interrupted = ["etc/kubernetes/.admin.conf.0a1b2c3d.tmp", "var/lib/cpctl/kubeadm.partial/a", "var/lib/cpctl/backup/b"];
+        foreach (var file in interrupted)
+            AtomicFile.Copy(_paths.AdminKubeconfig, _paths.At(file), FileModes.Secret);
         Switch.Begin();
         DemotedNodeCredentialCleaner.Issue(Signers, Settings, Worker, "u1", Switch.Staging, TimeProvider.System);
         Switch.Commit(Worker, Revision.After(null, RevisionRenderer.RenderWorker(TestSpecs.Spec(), TestSpecs.Facts), highest: 1));

@@ -57,6 +57,9 @@ public sealed class NodeCleanerTests : IDisposable
             _node.Paths.KubeletKubeconfig,
             Path.Combine(_node.Paths.Credentials("kube-controller-manager"), "..1a2b3c4d", "pki", "cluster-ca.key"),
             Path.Combine(_node.Paths.StateDirectory, "join", "var/lib/cpctl/signers/sealing.key"),
+            Path.Combine(_node.Paths.KubeadmStagingDirectory, "etc/kubernetes/pki/ca.key"),
+            Path.Combine(_node.Paths.DrillDirectory, "signers.json"),
+            Path.Combine(_node.Paths.BackupDirectory, "bundle.tar"),
         ];
         foreach (var key in keys)
             TemporaryNode.Write(key, "KEY OF THE CLUSTER");
