@@ -11,6 +11,10 @@ public sealed class WatchFollowerTests
 {
     private const string Silent = "a body that never comes";
 
+    private const string Later = "503 with Retry-After, from a server that ends its watches";
+
+    private const string Unavailable = "503 without Retry-After";
+
     private const string Gone = """{"type":"ERROR","object":{"kind":"Status","code":410,"message":"too old resource version: 7 (9)"}}""";
 
     [Fact]
@@ -40,6 +44,23 @@ public sealed class WatchFollowerTests
 
         Assert.Equal(["one"], follower.Seen());
         Assert.Equal(["watch: timed out", null], follower.Log.Attempts().Select(attempt => attempt.Failure));
+    }
+
+    [Theory]
+    [InlineData(Later, 10, 0)]
+    [InlineData(Later, 11, 1)]
+    [InlineData(Unavailable, 1, 1)]
+    public async Task Run_TheOpeningIsRefused_FailsOnlyWhereClientGoWould(string refusal, int times, int failures)
+    {
+        using var end = new CancellationTokenSource();
+        using var server = new Watches([.. Enumerable.Repeat(refusal, times), Added("one", 7)], end);
+        using var http = new HttpClient(server);
+        var follower = Follower(http);
+
+        await follower.RunAsync(end.Token);
+
+        Assert.Equal(["one"], follower.Seen());
+        Assert.Equal(failures, follower.Log.Attempts().Count(attempt => attempt.Failure is not null));
     }
 
     [Fact(Timeout = 120_000)]
@@ -81,8 +102,9 @@ public sealed class WatchFollowerTests
                 await end.CancelAsync();
             cancellationToken.ThrowIfCancellationRequested();
             var body = bodies[From.Count - 1] ?? throw new TaskCanceledException("timed out");
-            return new HttpResponseMessage(HttpStatusCode.OK)
+            return new HttpResponseMessage(body is Later or Unavailable ? HttpStatusCode.ServiceUnavailable : HttpStatusCode.OK)
             {
+                Headers = { RetryAfter = body == Later ? new(TimeSpan.Zero) : null },
                 Content = body == Silent ? new StreamContent(new Pipe().Reader.AsStream()) : new StringContent(body, Encoding.UTF8),
             };
         }

@@ -12,9 +12,6 @@ namespace Cpctl.DevCluster.Load;
 /// <param name="ledger">Records the names of the acknowledged objects.</param>
 public sealed class ApiProber(ApiRoute route, HttpClient http, WriteLedger ledger, LoadClock clock)
 {
-    /// <summary>The maximum number of retries, the same as in client-go.</summary>
-    private const int Repeats = 10;
-
     /// <summary>The prefix of object names. It is unique for each run, because a killed run leaves its objects behind.</summary>
     private readonly string _prefix = $"{route.Name.Replace(' ', '-').ToLowerInvariant()}-{Guid.NewGuid():N}";
 
@@ -39,15 +36,13 @@ public sealed class ApiProber(ApiRoute route, HttpClient http, WriteLedger ledge
     {
         var started = clock.Now;
         string? failure;
-        var (isCut, repeats) = (false, 0);
+        var (isCut, retry) = (false, new RetryAfter(http, clock.Time));
         try
         {
-            TimeSpan? pause;
-            while (((failure, pause) = await FailureOfAsync(method, path, body)).pause is { } later && repeats < Repeats)
-            {
-                repeats++;
-                await Task.Delay(later, clock.Time);
-            }
+            using var answer = await retry.SendAsync(Request, HttpCompletionOption.ResponseContentRead, CancellationToken.None);
+            failure = answer.IsSuccessStatusCode
+                ? null
+                : $"{method} {path}: {(int)answer.StatusCode} {MessageOf(await answer.Content.ReadAsStringAsync())}";
         }
         catch (Exception e) when (e is HttpRequestException or TaskCanceledException or IOException)
         {
@@ -56,24 +51,13 @@ public sealed class ApiProber(ApiRoute route, HttpClient http, WriteLedger ledge
         }
         if (name is not null && failure is null)
             ledger.Acknowledge(name, clock.Now);
-        Log.Add(new Attempt(started, clock.Now, method != HttpMethod.Get, failure, isCut, repeats));
-    }
+        Log.Add(new Attempt(started, clock.Now, method != HttpMethod.Get, failure, isCut, retry.Repeats));
 
-    /// <returns>The failure, or null on success, and the server's Retry-After delay.</returns>
-    private async Task<(string? Failure, TimeSpan? RetryAfter)> FailureOfAsync(HttpMethod method, string path, string? body)
-    {
-        using var request = new HttpRequestMessage(method, $"https://{route.Host()}:{ComponentPorts.ApiServer}{path}")
-        {
-            Version = http.DefaultRequestVersion,
-            VersionPolicy = http.DefaultVersionPolicy,
-        };
-        if (body is not null)
-            request.Content = new StringContent(body, Encoding.UTF8, "application/json");
-        using var answer = await http.SendAsync(request);
-        var text = await answer.Content.ReadAsStringAsync();
-        return answer.IsSuccessStatusCode
-            ? (null, null)
-            : ($"{method} {path}: {(int)answer.StatusCode} {MessageOf(text)}", answer.Headers.RetryAfter?.Delta);
+        HttpRequestMessage Request() =>
+            new(method, $"https://{route.Host()}:{ComponentPorts.ApiServer}{path}")
+            {
+                Content = body is null ? null : new StringContent(body, Encoding.UTF8, "application/json"),
+            };
     }
 
     /// <summary>Returns the message of a Status response, or else the body itself.</summary>

@@ -81,15 +81,12 @@ public sealed class WatchFollower(ApiRoute route, HttpClient http, LoadClock clo
     private async Task<HttpResponseMessage> OpenAsync(CancellationToken cancellationToken)
     {
         var query = _version is null ? "" : $"&resourceVersion={_version}";
-        using var request = new HttpRequestMessage(
-            HttpMethod.Get,
-            $"https://{route.Host()}:{ComponentPorts.ApiServer}{LoadNamespace.ConfigMapsPath}?watch=1&timeoutSeconds=600{query}"
-        )
-        {
-            Version = http.DefaultRequestVersion,
-            VersionPolicy = http.DefaultVersionPolicy,
-        };
-        var answer = await http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
+        var path = $"{LoadNamespace.ConfigMapsPath}?watch=1&timeoutSeconds=600{query}";
+        var answer = await new RetryAfter(http, clock.Time).SendAsync(
+            () => new HttpRequestMessage(HttpMethod.Get, $"https://{route.Host()}:{ComponentPorts.ApiServer}{path}"),
+            HttpCompletionOption.ResponseHeadersRead,
+            cancellationToken
+        );
         return answer.EnsureSuccessStatusCode();
     }
 
