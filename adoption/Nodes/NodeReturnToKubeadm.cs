@@ -252,6 +252,7 @@ internal sealed class NodeReturnToKubeadm(NodeTaskContext work)
             _paths.CredentialsDirectory,
             _paths.EncryptionConfigDirectory,
             _paths.SignersDirectory,
+            .. TemporaryFiles.OfInterruptedWork(_paths),
             _paths.BinDirectory,
             _paths.AgentSocket,
         ];

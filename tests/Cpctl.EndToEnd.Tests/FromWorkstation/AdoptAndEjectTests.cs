@@ -45,12 +45,15 @@ public sealed class AdoptAndEjectTests(FreshNodes fresh) : IAsyncLifetime
             await SucceedsAsync("status");
             Assert.Equal("kept1 kept2 kept3 kept4", await first.NodeNamesAsync());
 
+            // An interrupted test restore leaves the backup's keys, which the ejection must not archive.
+            await first.BashAsync("mkdir -p /var/lib/cpctl/drill-read && touch /var/lib/cpctl/drill-read/left.key");
             await SucceedsAsync("eject --dry-run");
             (await RunAsync("eject --yes")).Says(0, SecondBatch, "The cluster is kubeadm's.");
             await KubeadmNodes.IsKubeadmsAsync([first]);
             await first.KubectlAsync("wait --for condition=Ready nodes --all --request-timeout=0 --timeout=2m");
             foreach (var node in all)
                 await node.BashAsync("test ! -e /var/lib/cpctl/node.json");
+            Assert.Empty(await first.BashAsync("find /var/lib/cpctl -name left.key"));
             Assert.Equal(shop, await KubeadmNodes.ContainersAsync(first, "app=shop"));
         });
 
