@@ -1,5 +1,4 @@
 using System.Text;
-using Cpctl.KubeClient;
 
 namespace Cpctl.NodeLocal;
 
@@ -8,9 +7,6 @@ public static class AtomicFile
 {
     /// <summary>The comparison buffer size in bytes, small enough to stay off the large object heap.</summary>
     private const int ComparedAtOnce = 64 * 1024;
-
-    /// <summary>The age at which a temporary file counts as left behind by a killed writer, and is deleted.</summary>
-    private static readonly TimeSpan LitterAge = TimeSpan.FromMinutes(10);
 
     /// <summary>
     /// Writes <paramref name="content"/> (UTF-8, no byte-order mark) with exactly <paramref name="mode"/>, owned by root when run as root.
@@ -51,8 +47,8 @@ public static class AtomicFile
     /// <summary>Deletes a file and its temporary files, so that it does not reappear after a power loss.</summary>
     public static void Delete(string path)
     {
-        foreach (var file in TemporaryFiles.Of(path).Append(path))
-            File.Delete(file);
+        TemporaryFiles.DeleteOf(path);
+        File.Delete(path);
         HostPlatform.Current.SyncDirectory(Path.GetDirectoryName(path)!);
     }
 
@@ -110,7 +106,7 @@ public static class AtomicFile
     {
         DirectoryCreator.Ensure(Path.GetDirectoryName(path)!);
         if (!isNewName)
-            RemoveLitter(path);
+            TemporaryFiles.DeleteAbandoned(path);
         return TemporaryFiles.NewFor(path);
     }
 
@@ -176,17 +172,6 @@ public static class AtomicFile
             && file.Length == content.Length
             && file.UnixFileMode == mode
             && content.SequenceEqual(File.ReadAllBytes(path));
-    }
-
-    /// <summary>Deletes the temporary files of <paramref name="path"/> that are too old to belong to a running writer.</summary>
-    internal static void RemoveLitter(string path)
-    {
-        var before = Network.Current.Time.GetUtcNow().UtcDateTime - LitterAge;
-        foreach (var leftOver in TemporaryFiles.Of(path))
-        {
-            if (File.GetLastWriteTimeUtc(leftOver) < before)
-                File.Delete(leftOver);
-        }
     }
 }
 

@@ -12,7 +12,7 @@ public static class AtomicSymlink
         if (new FileInfo(path).LinkTarget == target)
             return false;
 
-        AtomicFile.RemoveLitter(path);
+        TemporaryFiles.DeleteAbandoned(path);
         var temporary = TemporaryFiles.NewFor(path);
         File.CreateSymbolicLink(temporary, target);
         if (LibC.Rename(temporary, path) is not 0 and var error)

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text.RegularExpressions;
 using Cpctl.Api.Contract.Text;
+using Cpctl.KubeClient;
 
 namespace Cpctl.NodeLocal;
 
@@ -10,8 +11,8 @@ namespace Cpctl.NodeLocal;
 /// </summary>
 public static partial class TemporaryFiles
 {
-    /// <summary>The length of ".0a1b2c3d.tmp".</summary>
-    private const int SuffixLength = 13;
+    /// <summary>The age at which a temporary file counts as left behind by a killed writer.</summary>
+    private static readonly TimeSpan AbandonedAfter = TimeSpan.FromMinutes(10);
 
     private static readonly EnumerationOptions WithHidden = new() { MatchType = MatchType.Simple, AttributesToSkip = FileAttributes.None };
 
@@ -22,8 +23,15 @@ public static partial class TemporaryFiles
     public static IReadOnlyList<string> Of(string path) =>
         [
             .. Find(Path.GetDirectoryName(path))
-                .Where(file => Path.GetFileName(file.AsSpan())[1..^SuffixLength].SequenceEqual(Path.GetFileName(path.AsSpan()))),
+                .Where(file => Name().Match(Path.GetFileName(file)).Groups["target"].Value == Path.GetFileName(path)),
         ];
+
+    /// <summary>Deletes the temporary files that were to become <paramref name="path"/>.</summary>
+    public static void DeleteOf(string path)
+    {
+        foreach (var file in Of(path))
+            File.Delete(file);
+    }
 
     /// <summary>Where an interrupted backup, test restore, adoption or ejection leaves the cluster's keys.</summary>
     public static IReadOnlyList<string> OfInterruptedWork(NodePaths paths) =>
@@ -63,9 +71,17 @@ public static partial class TemporaryFiles
     internal static string NewFor(string path) =>
         Path.Join(Path.GetDirectoryName(path), $".{Path.GetFileName(path)}.{RandomNumberGenerator.GetHexString(8, lowercase: true)}.tmp");
 
+    /// <summary>Deletes the temporary files of <paramref name="path"/> that are too old to belong to a running writer.</summary>
+    internal static void DeleteAbandoned(string path)
+    {
+        var before = Network.Current.Time.GetUtcNow().UtcDateTime - AbandonedAfter;
+        foreach (var file in Of(path).Where(file => File.GetLastWriteTimeUtc(file) < before))
+            File.Delete(file);
+    }
+
     private static string[] Find(string? directory) =>
         Directory.Exists(directory) ? [.. Directory.EnumerateFileSystemEntries(directory, ".*.tmp", WithHidden).Where(Includes)] : [];
 
-    [GeneratedRegex(@"^\..+\.[0-9a-f]{8}\.tmp\z", RegexOptions.None, RegexTimeout.Milliseconds)]
+    [GeneratedRegex(@"^\.(?<target>.+)\.[0-9a-f]{8}\.tmp\z", RegexOptions.None, RegexTimeout.Milliseconds)]
     private static partial Regex Name();
 }

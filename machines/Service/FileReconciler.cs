@@ -109,8 +109,7 @@ internal sealed class FileReconciler(NodePaths paths, MachineChangeLog ledger, H
     {
         await PrepareAsync(path, OwnContent(path), cancellationToken);
         await CopyAsync(Original(path), paths.At(path), cancellationToken);
-        foreach (var unfinished in TemporaryFiles.Of(paths.At(path)))
-            File.Delete(unfinished);
+        TemporaryFiles.DeleteOf(paths.At(path));
         ledger.Update(entries => entries.Files.Remove(path));
     }
 
