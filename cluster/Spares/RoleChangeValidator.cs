@@ -23,7 +23,7 @@ internal static class RoleChangeValidator
             throw NodeCommandValidator.Refused(
                 what,
                 why,
-                $"Correct that, or choose another worker; `cpctl node describe {node.Metadata.Name}` shows more."
+                $"Wait until that ends, correct it, or choose another worker; `cpctl node describe {node.Metadata.Name}` shows more."
             );
         }
 
