@@ -48,6 +48,17 @@ public sealed class TerminalWriterTests : IDisposable
     }
 
     [Fact]
+    public async Task WriteLine_WithAToken_ReachesTheTerminalInOnePiece()
+    {
+        await using var pieces = new Pieces();
+        await using TextWriter writer = new TerminalWriter(pieces);
+
+        await writer.WriteLineAsync("a line".AsMemory(), Cancellation);
+
+        Assert.Equal(["a line\n"], pieces.Written);
+    }
+
+    [Fact]
     public void Table_ForeignCell_KeepsItsRow()
     {
         var table = new TextTable("NAME", "VALUE");
@@ -72,5 +83,14 @@ public sealed class TerminalWriterTests : IDisposable
         new PlainTextProgressDisplay(_terminal, TimeProvider.System).Report(Foreign);
 
         Assert.Contains("\\u001b[2J\\u202e\n  bundle: good\n", _plain.ToString(), StringComparison.Ordinal);
+    }
+
+    private sealed class Pieces : StringWriter
+    {
+        public List<string?> Written { get; } = [];
+
+        public override void Write(string? value) => Written.Add(value);
+
+        public override void WriteLine(string? value) => Written.Add(value + NewLine);
     }
 }
