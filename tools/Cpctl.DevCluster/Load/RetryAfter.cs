@@ -1,3 +1,5 @@
+using System.Net;
+
 namespace Cpctl.DevCluster.Load;
 
 /// <summary>Sends one request again, as Kubernetes clients do, while a busy or terminating server answers with Retry-After.</summary>
@@ -22,7 +24,8 @@ internal sealed class RetryAfter(HttpClient http, TimeProvider time)
             using var request = create();
             (request.Version, request.VersionPolicy) = (http.DefaultRequestVersion, http.DefaultVersionPolicy);
             var answer = await http.SendAsync(request, completion, cancellationToken);
-            if (answer.IsSuccessStatusCode || answer.Headers.RetryAfter?.Delta is not { } pause || Repeats == Limit)
+            var isBusy = answer.StatusCode is HttpStatusCode.TooManyRequests or >= HttpStatusCode.InternalServerError;
+            if (!isBusy || answer.Headers.RetryAfter?.Delta is not { } pause || Repeats == Limit)
                 return answer;
 
             answer.Dispose();
