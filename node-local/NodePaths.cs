@@ -131,6 +131,9 @@ public sealed class NodePaths
     /// <summary>Like <see cref="DrillDirectory"/>, the working directory for the copies on which an upgrade is rehearsed.</summary>
     public string RehearsalDirectory => At("var/lib/cpctl/drill-rehearsal");
 
+    /// <summary>The working directories of all kinds of test restores. The names of their pods begin with the directory's.</summary>
+    public IReadOnlyList<string> DrillDirectories => [DrillDirectory, OpenBackupDirectory, ReadBackupDirectory, RehearsalDirectory];
+
     /// <summary>The working directory of a quorum recovery or an in-place restore; 0700, removed afterwards.</summary>
     public string RecoveryDirectory => At("var/lib/cpctl/recovery");
 

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text.RegularExpressions;
+using Cpctl.Api.Contract.Configuration;
 using Cpctl.Api.Contract.Text;
 using Cpctl.KubeClient;
 
@@ -33,14 +34,15 @@ public static partial class TemporaryFiles
             File.Delete(file);
     }
 
-    /// <summary>Where an interrupted backup, test restore, adoption or ejection leaves the cluster's keys.</summary>
+    /// <summary>
+    /// Where an interrupted backup, test restore, adoption or ejection leaves the cluster's keys, in the order of removal. A test restore's
+    /// manifests precede its directory, because its pods use the keys, and its etcd locks the database until the kubelet stops it.
+    /// </summary>
     public static IReadOnlyList<string> OfInterruptedWork(NodePaths paths) =>
         [
             .. Directory.Exists(paths.BackupDirectory) ? Directory.GetFiles(paths.BackupDirectory) : [],
-            paths.DrillDirectory,
-            paths.OpenBackupDirectory,
-            paths.ReadBackupDirectory,
-            paths.RehearsalDirectory,
+            .. DrillManifests(paths),
+            .. paths.DrillDirectories,
             paths.KubeadmStagingDirectory,
         ];
 
@@ -78,6 +80,14 @@ public static partial class TemporaryFiles
         foreach (var file in Of(path).Where(file => File.GetLastWriteTimeUtc(file) < before))
             File.Delete(file);
     }
+
+    private static IEnumerable<string> DrillManifests(NodePaths paths) =>
+        Directory.Exists(paths.ManifestsDirectory)
+            ? from directory in paths.DrillDirectories
+            from component in ComponentNames.ApplyOrder
+            from manifest in Directory.GetFiles(paths.ManifestsDirectory, $"{Path.GetFileName(directory)}-{component}-*.yaml")
+            select manifest
+            : [];
 
     private static string[] Find(string? directory) =>
         Directory.Exists(directory) ? [.. Directory.EnumerateFileSystemEntries(directory, ".*.tmp", WithHidden).Where(Includes)] : [];

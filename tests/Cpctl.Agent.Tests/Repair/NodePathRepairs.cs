@@ -48,7 +48,7 @@ internal static class NodePathRepairs
                 "ControlPlaneFile ApiServersFile AdministratorsMarker RegistryCredentialsFile RegistryHostsDirectory CniConfigDirectory",
             ["holds only paths that are listed here"] =
                 "Root KubernetesDirectory StateDirectory SignersDirectory EncryptionConfigDirectory KubeletDirectory MachineDirectory "
-                + "JournalDirectory RunDirectory",
+                + "JournalDirectory RunDirectory DrillDirectories",
             ["a record whose unreadable lines are skipped"] =
                 "BootstrapJournal JoinJournal BreakGlassJournal RepairJournal RecoveryJournal MachineJournal",
             ["exists only while some work is under way"] =

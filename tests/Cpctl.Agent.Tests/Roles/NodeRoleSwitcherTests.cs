@@ -61,9 +61,7 @@ public sealed class NodeRoleSwitcherTests : IDisposable
         string[] interrupted = ["etc/kubernetes/.admin.conf.0a1b2c3d.tmp", "var/lib/cpctl/kubeadm.partial/a", "var/lib/cpctl/backup/b"];
         foreach (var file in interrupted)
             AtomicFile.Copy(_paths.AdminKubeconfig, _paths.At(file), FileModes.Secret);
-        Switch.Begin();
-        DemotedNodeCredentialCleaner.Issue(Signers, Settings, Worker, "u1", Switch.Staging, TimeProvider.System);
-        Switch.Commit(Worker, Revision.After(null, RevisionRenderer.RenderWorker(TestSpecs.Spec(), TestSpecs.Facts), highest: 1));
+        CommitDemotion();
         if (obstacle is not null)
         {
             File.Delete(_paths.At(obstacle));
@@ -92,7 +90,33 @@ public sealed class NodeRoleSwitcherTests : IDisposable
         Assert.False(Directory.Exists(_paths.SignersDirectory) || Switch.HasBegun);
     }
 
+    [Fact]
+    public void Finish_DemotionWhileABackupIsOpen_RemovesItsPodsBeforeItsLockedDatabase()
+    {
+        Promote();
+        string[] pods = ["drill-open-etcd-0a1b2c3d", "drill-open-kube-apiserver-0a1b2c3d"];
+        foreach (var pod in pods.Append("drill-of-the-user"))
+            AtomicFile.Write(_paths.Manifest(pod), "kind: Pod\n", FileModes.Secret);
+        CommitDemotion();
+
+        using (FileLock.TryAcquire(Path.Combine(_paths.OpenBackupDirectory, "etcd/member/snap/db")))
+        {
+            Assert.Throws<IOException>(Switch.Finish);
+            Assert.Equal([_paths.Manifest("drill-of-the-user")], Directory.GetFiles(_paths.ManifestsDirectory, "drill*"));
+        }
+
+        Assert.Equal(Worker, Switch.Finish());
+        Assert.False(Directory.Exists(_paths.OpenBackupDirectory));
+    }
+
     private NodeFileRepair Repair => new(_paths, TimeProvider.System, _ => { });
+
+    private void CommitDemotion()
+    {
+        Switch.Begin();
+        DemotedNodeCredentialCleaner.Issue(Signers, Settings, Worker, "u1", Switch.Staging, TimeProvider.System);
+        Switch.Commit(Worker, Revision.After(null, RevisionRenderer.RenderWorker(TestSpecs.Spec(), TestSpecs.Facts), highest: 1));
+    }
 
     private void Promote()
     {
