@@ -41,7 +41,8 @@ internal static class BackupCommand
             On a control-plane node of kubeadm, the file has kubeadm's files and a ControlPlane derived from them in place of the
             revision. If `cpctl restore` would refuse such a bundle, the file stays and the exit code is 1.
             Exit codes: 0 created and verified, 1 verification failed and the file was removed, 2 not on a control-plane node, 3
-            no recipient, no space, the file exists, or a node of kubeadm lacks keys, 4 etcd does not answer.
+            no recipient, no space, the file exists, another backup runs for too long, or a node of kubeadm lacks keys, 4 etcd does
+            not answer.
 
             Examples:
               cpctl backup create --recipient age1… -o /mnt/backups/today.tar.age

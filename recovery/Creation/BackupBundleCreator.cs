@@ -19,6 +19,9 @@ internal sealed class BackupBundleCreator(NodePaths paths, TimeProvider time, st
 {
     private const string RetryRemedy = "Check the members with `cpctl doctor`, then run the same command again.";
 
+    /// <summary>How long a backup on demand waits for another one, such as that of the schedule or of an upgrade.</summary>
+    public static readonly TimeSpan LockLimit = TimeSpan.FromMinutes(5);
+
     /// <summary>Measures the free space of the file system that holds a directory; replaced by tests.</summary>
     internal Func<string, FileSystemSpace> SpaceOf { get; init; } = FileSystemSpace.Of;
 
@@ -29,13 +32,33 @@ internal sealed class BackupBundleCreator(NodePaths paths, TimeProvider time, st
     /// <exception cref="IOException">Something can't be read or written.</exception>
     public async Task<BundleVerifyResult> MakeAsync(BundleCreationRequest request, CancellationToken cancellationToken)
     {
-        using var only = FileLock.TryAcquire(paths.BackupLock)
-            ?? throw new CpctlException(
-                ExitCode.Refused,
-                "a backup can't be made now",
-                "another one is running on this node",
-                "Wait for it, or create this one on another node."
-            );
+        using var only = FileLock.TryAcquire(paths.BackupLock) ?? throw Busy();
+        return await MakeLockedAsync(request, cancellationToken);
+    }
+
+    /// <summary>Takes the node's backup lock. If another backup has it, calls <paramref name="waiting"/> and waits for it.</summary>
+    /// <exception cref="CpctlException">Exit code 3: the other backup still runs after <see cref="LockLimit"/>.</exception>
+    public async Task<FileLock> LockAsync(Func<Task> waiting, CancellationToken cancellationToken)
+    {
+        if (FileLock.TryAcquire(paths.BackupLock) is { } free)
+            return free;
+
+        using var limit = new CancellationTokenSource(LockLimit, time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
+        await waiting();
+        try
+        {
+            return await FileLock.AcquireAsync(paths.BackupLock, time, either.Token);
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            throw Busy();
+        }
+    }
+
+    /// <summary>Like <see cref="MakeAsync"/>, for a caller that holds the lock from <see cref="LockAsync"/>.</summary>
+    public async Task<BundleVerifyResult> MakeLockedAsync(BundleCreationRequest request, CancellationToken cancellationToken)
+    {
         ClearStaging();
         try
         {
@@ -48,6 +71,14 @@ internal sealed class BackupBundleCreator(NodePaths paths, TimeProvider time, st
             ClearStaging();
         }
     }
+
+    private static CpctlException Busy() =>
+        new(
+            ExitCode.Refused,
+            "a backup can't be made now",
+            "another one is running on this node",
+            "Wait for it, or create this one on another node."
+        );
 
     /// <summary>Checks free disk space against the size that etcd reports. A bundle is slightly larger than its snapshot.</summary>
     private void CheckRoom(BundleCreationRequest request)

@@ -52,6 +52,14 @@ public sealed class BackupCreateCommand(NodeServices services, TextWriter progre
         if (kubeadm is not null)
             await kubeadm.ChooseEtcdImageAsync(Adopted, cancellationToken);
         using var etcd = node is null ? NodeEtcdAccess.Open(services) : NodeEtcdAccess.Open(node.EtcdClient, node.EtcdServers);
+        var maker = new BackupBundleCreator(services.Paths, services.Time, BuildInfo.Version);
+
+        // Lock first: during the wait, the members can change, and the other backup can take the file's name.
+        using var only = dryRun
+            ? null
+            : await BackupErrorTranslator.ExplainAsync(services.Paths.BackupLock, () =>
+                maker.LockAsync(() => progress.WriteLineAsync("waiting for another backup on this node"), cancellationToken)
+            );
         var view = await etcd.ObserveAsync(cancellationToken);
         var source = SnapshotMemberSelector.Choose(view)
             ?? throw new CpctlException(
@@ -82,9 +90,8 @@ public sealed class BackupCreateCommand(NodeServices services, TextWriter progre
         if (dryRun)
             return target;
         var started = services.Time.GetTimestamp();
-        var maker = new BackupBundleCreator(services.Paths, services.Time, BuildInfo.Version);
         var report = await BackupErrorTranslator.ExplainAsync(target, () =>
-            maker.MakeAsync(
+            maker.MakeLockedAsync(
                 new BundleCreationRequest(target, readers, view, source, etcd.Pool.At(source.Info.ClientUrl!).SnapshotAsync)
                 {
                     Kubeadm = kubeadm,

@@ -9,6 +9,7 @@ using Cpctl.EndToEnd.Tests.FromWorkstation;
 using Cpctl.EndToEnd.Tests.Members;
 using Cpctl.EndToEnd.Tests.Recovery;
 using Cpctl.EndToEnd.Tests.Rollouts;
+using Cpctl.NodeLocal;
 
 namespace Cpctl.EndToEnd.Tests.Upgrades;
 
@@ -85,7 +86,17 @@ public sealed class TrialTests(FreshNodes fresh)
             await stages.RunAsync("a backup in a trial", async () =>
             {
                 await node.KubectlAsync("create configmap in-trial");
-                await node.BashAsync($"cpctl backup create -r $(cpctl backup keygen -o {Key}) -o {Bundle}");
+
+                // The upgrade's own backup may be running now. Hold its lock, so that the command always has to wait.
+                await node.BashAsync(
+                    $"""
+                    exec 9> {new NodePaths("/").BackupLock} && flock 9 || exit
+                    cpctl backup create -r $(cpctl backup keygen -o {Key} 9>&-) -o {Bundle} 9>&- 2> /root/said &
+                    until grep -qs 'waiting for another backup' /root/said || ! kill -0 $!; do sleep 0.1; done
+                    flock -u 9
+                    wait $! || (cat /root/said; false)
+                    """
+                );
                 (await OnNodeAsync(node, $"backup inspect {Bundle} -i {Key}")).Says(0, $"emulated by {next.Kubernetes.Version}");
             });
             await stages.RunAsync("commit", async () =>

@@ -6,6 +6,7 @@ using Cpctl.Recovery.Age;
 using Cpctl.Recovery.Bundles;
 using Cpctl.Recovery.Creation;
 using Cpctl.Recovery.Tests.Bundles;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Cpctl.Recovery.Tests.Creation;
 
@@ -232,6 +233,31 @@ public sealed class BackupBundleCreatorTests : IDisposable
         using var other = FileLock.TryAcquire(_paths.BackupLock);
 
         Assert.Equal(ExitCode.Refused, (await Assert.ThrowsAsync<CpctlException>(() => MakeAsync(Snapshot))).Code);
+    }
+
+    [Fact]
+    public async Task Lock_AnotherBackupEnds_IsTakenAfterIt()
+    {
+        using var other = FileLock.TryAcquire(_paths.BackupLock)!;
+        var locking = new BackupBundleCreator(_paths, TimeProvider.System, "0.1.0").LockAsync(() => Task.CompletedTask, Cancellation);
+        Assert.False(locking.IsCompleted);
+
+        other.Dispose();
+
+        using var held = await locking;
+        Assert.Null(FileLock.TryAcquire(_paths.BackupLock));
+    }
+
+    [Fact]
+    public async Task Lock_AnotherBackupDoesNotEnd_IsRefusedAtTheLimit()
+    {
+        using var other = FileLock.TryAcquire(_paths.BackupLock);
+        var time = new FakeTimeProvider();
+        var locking = new BackupBundleCreator(_paths, time, "0.1.0").LockAsync(() => Task.CompletedTask, Cancellation);
+
+        time.Advance(BackupBundleCreator.LockLimit);
+
+        Assert.Equal(ExitCode.Refused, (await Assert.ThrowsAsync<CpctlException>(() => locking)).Code);
     }
 
     [Fact]
